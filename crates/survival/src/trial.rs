@@ -50,11 +50,14 @@ impl Bench<'_> {
         let mut runs = 0;
         let placements = failure.placements(self.cluster, turn);
         let placed = if placements.len() > 1 { Clients::Spread } else { Clients::AtHome };
+        let has_sited_clients = self.cluster.clients.iter().any(|it| self.cluster.site_of(*it).is_some());
         for clients in &placements {
             let outcome = self.play(failure, clients, placed);
             runs += 1;
-            // Otherwise the clients might just be on the wrong sides.
-            let is_conclusive = outcome.harm != Harm::Stopped && clients.iter().all(|side| !side.is_empty());
+            // A client may use only the servers of its site, and have landed on the side with most of them.
+            let may_be_lucky = has_sited_clients && outcome.sides.iter().all(|side| *side == Some(Working));
+            let may_be_unlucky = outcome.harm == Harm::Stopped || clients.iter().any(NodeSet::is_empty);
+            let is_conclusive = !may_be_lucky && !may_be_unlucky;
             if is_conclusive {
                 outcomes.retain(Outcome::is_data_lost);
             }

@@ -188,6 +188,10 @@ fn cassandras_driver_stays_in_its_data_centre_so_two_crashes_there_stop_its_clie
     assert_eq!(crash_of(&failures, &["n1", "n2"])["state"], "partial");
     assert_eq!(crash_of(&failures, &["n1", "n4"])["state"], "working");
     assert_eq!(failure(&failures, "kill East")["state"], "working", "East's client is lost with it");
+    assert_eq!(failure(&failures, "cut East | West")["only_degraded"], true);
+    for split in ["cut n1 n3 | n2 n4 n5 n6", "cut n4 n5 | n1 n2 n3 n6", "cut n1 n4 n5 | n2 n3 n6"] {
+        assert_ne!(failure(&failures, split)["only_degraded"], true, "{split} divides a data centre");
+    }
 }
 
 #[test]
@@ -229,6 +233,12 @@ fn the_summary_warns_of_unclean_elections_and_of_last_write_wins() {
     assert_says(&summary("#/quorum?like=cassandra&nodes=3"), &[DATA_AT_RISK]);
     assert_says(&summary("#/quorum?nodes=3&siblings=off"), &[DATA_AT_RISK]);
     assert!(!summary("#/quorum?nodes=3").contains(DATA_AT_RISK));
+}
+
+#[test]
+fn an_unclean_election_loses_nothing_if_a_commit_needs_every_broker() {
+    let link = "#/isr?brokers=3&min_insync_replicas=3&clean_election=off&acks=all";
+    assert!(!summary(link).contains(DATA_AT_RISK));
 }
 
 #[test]
