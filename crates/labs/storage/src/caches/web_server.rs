@@ -272,7 +272,7 @@ impl WebServer {
         let timeout = cx.config.timeout + if is_to_database { cx.config.query_timeout() } else { 0 };
         // Without a shared cache, a server that waits for the database has no copy to serve in the meantime.
         if call.waited >= timeout && cx.config.cache().is_some() {
-            ran!(cx, "time-out");
+            ran!(cx, "timeout");
             if is_to_database {
                 narrate!(cx, story::DATABASE_TIMES_OUT);
             } else {
