@@ -159,11 +159,11 @@ fn a_log_event_links_to_a_matching_moment_in_the_raft_lab() {
     let cases: [(&[&str], &str); 7] = [
         (&["LEAD S0 became leader T1", "LEAD S1 became leader T1"], "has already voted"),
         (&["CMIT S0 applied index=1 command=7", "CMIT S1 applied index=1 command=8"], "deletes entry"),
-        (&["CMIT S0 commitIndex 5 -> 4"], "commits all entries"),
+        (&["CMIT S0 commitIndex 5 -> 4"], "commits up to entry"),
         (&["LEAD S0 became leader T1", "TEST S0 disconnected"], "both believe"),
         (&["LEAD S0 became leader T1", "TEST S0 crashed"], "elected leader of term 2"),
         (&["TIMR S0 became candidate T1"], "elected leader of term 1"),
-        (&["LEAD S0 became leader T1"], "commits all entries"),
+        (&["LEAD S0 became leader T1"], "commits up to entry"),
     ];
     for (lines, wanted) in cases {
         let address = counterpart(&run(&log(lines)), lines.len() as u32 - 1).expect("the lab has it").address;

@@ -3,18 +3,18 @@
 netsplit_sim::story! {
     all STORY;
     HEARS_NOBODY "multi-paxos.hears-nobody" "{0} hasn't heard from a leader for {1}.";
-    PREPARES "multi-paxos.prepares" "{0} tries to become leader: it sends prepare request #{1} for slot {2} and all later slots." => "prepare";
-    PROMISES "multi-paxos.promises" "{0} promises to accept no proposal below #{1} for slot {2} or later.";
+    PREPARES "multi-paxos.prepares" "{0} tries to lead: it sends prepare #{1} for slot {2} onwards." => "prepare";
+    PROMISES "multi-paxos.promises" "{0} promises to accept nothing below #{1} from slot {2} onwards.";
     REFUSES "multi-paxos.refuses" "{0} refuses {2}'s request #{1}: it has already promised #{3}." => "refused";
-    LEADS "multi-paxos.leads" "{0} has promises for #{1} from {2} of {3} servers, so it becomes leader. From now on, each command only needs phase 2." => "leader elected";
-    TAKES_OVER "multi-paxos.takes-over" "{0} finds that {1} was accepted for slot {2}. That command might already be chosen, so {0} adopts it." => "taken over" => "adopted";
-    FILLS "multi-paxos.fills" "{0} knows of no command for slot {1}. It fills the slot with a no-op, so that later commands can be executed." => "gap filled";
+    LEADS "multi-paxos.leads" "{0} becomes leader with promises from {2} of {3} servers." => "leader elected";
+    TAKES_OVER "multi-paxos.takes-over" "{0} adopts {1} for slot {2}, because it might already be chosen." => "taken over" => "adopted";
+    FILLS "multi-paxos.fills" "{0} fills slot {1} with a no-op, so later commands can run." => "gap filled";
     PROPOSES "multi-paxos.proposes" "{0} proposes {1} for slot {2}." => "proposed";
-    CHOSEN "multi-paxos.chosen" "At least {2} of {3} servers have accepted {1}, so it's chosen for slot {0}." => "committed";
-    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} learns that {1} is chosen for slot {2}. Slot {3} has to be executed first, but the server doesn't know yet what is chosen there." => "out of order";
-    LACKS "multi-paxos.lacks" "{0} doesn't know what was chosen from slot {1} onwards, so it asks {2}.";
+    CHOSEN "multi-paxos.chosen" "{1} is chosen for slot {0}: at least {2} of {3} servers accepted it." => "committed";
+    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} learns slot {2}'s command, but is still missing slot {3}'s." => "out of order";
+    LACKS "multi-paxos.lacks" "{0} asks {2} what was chosen from slot {1} onwards.";
     GIVES_UP "multi-paxos.gives-up" "{0} gives up #{1}: it has heard of a higher number, #{2}.";
-    STEPS_DOWN "multi-paxos.steps-down" "{0} steps down as leader: another server has #{2}, which is higher than {0}'s #{1}." => "leader steps down";
+    STEPS_DOWN "multi-paxos.steps-down" "{0} steps down as leader: #{2} is higher than its own #{1}." => "leader steps down";
     FORGETS "multi-paxos.forgets" "{0} has restarted and forgotten what it promised and accepted." => "forgotten" => "amnesia";
     CANNOT_CHANGE "multi-paxos.cannot-change" "{0} isn't the leader, so it can't change the membership.";
     MEMBERS "multi-paxos.members" "{0} changes the membership to {1}, starting with slot {2}." => "members changed";

@@ -14,10 +14,10 @@ netsplit_sim::story! {
     SEEMS_CHOSEN "paxos.seems-chosen" "{0} treats {1} as chosen, although only {2} of {3} acceptors have accepted it." => "chosen";
     LEARNS "paxos.learns" "{0} learns the chosen value: {1}." => "learned";
     IS_OUTBID "paxos.is-outbid" "{0} gives up #{1}: it has heard of a higher number, #{2}." => "outbid";
-    HEARS_TOO_FEW "paxos.hears-too-few" "{0} got too few replies to #{1} in time, so it tries a higher number." => "no majority";
+    HEARS_TOO_FEW "paxos.hears-too-few" "{0} got too few replies to #{1} and tries a higher number." => "no majority";
     GIVES_WAY "paxos.gives-way" "{0} stops proposing." => "gives way";
     FORGETS "paxos.forgets" "{0} has restarted and forgotten what it promised and accepted." => "forgotten" => "amnesia";
-    QUERIES "paxos.queries" "{0} has learned nothing for {1}, so it asks {2} for a new proposal." => "learner asks";
+    QUERIES "paxos.queries" "{0} has learned nothing, so it asks {2} for a new proposal." => "learner asks";
     PROPOSES_AGAIN "paxos.proposes-again" "{0} starts a new proposal so that {1} can learn the chosen value.";
     TWO_VALUES "paxos.two-values" "{0} accepted {1} with #{2}, but {3} accepted {4} with the same number.";
     UNSAFE "paxos.unsafe" "{0} accepted {1} with #{2}, although a different value might be chosen with #{3}.";

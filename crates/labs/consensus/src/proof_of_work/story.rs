@@ -2,33 +2,33 @@
 
 netsplit_sim::story! {
     all STORY;
-    FINDS "proof-of-work.finds" "{0} finds block {1}: the nonce {2} gives it the hash {3}, which is below the target." => "block found";
+    FINDS "proof-of-work.finds" "{0} finds block {1}: its hash, {3}, is below the target." => "block found";
     KEEPS "proof-of-work.keeps" "{0} finds block {1} but keeps it secret." => "kept secret" => "withheld";
     PUBLISHES "proof-of-work.publishes" "{0} publishes its secret block {1}." => "published";
     PRETENDS "proof-of-work.pretends" "{0} claims to have found block {1}, but it has skipped the work.";
-    FORKS "proof-of-work.forks" "{0} and {1} have both found a block at height {2}, so the chain forks." => "fork";
-    GIVES_UP "proof-of-work.gives-up" "{0} switches to a longer chain, which ends at block {2}, and abandons its own branch from block {1} onwards. That's a reorganisation, or reorg." => "given up" => "abandoned";
-    MISSES "proof-of-work.misses" "{0} is missing a block that comes before block {1}, so it asks {2} for it.";
+    FORKS "proof-of-work.forks" "The chain forks: {0} and {1} have both found a block {2}." => "fork";
+    GIVES_UP "proof-of-work.gives-up" "{0} abandons its branch for a longer chain of {2} blocks: a reorg." => "given up" => "abandoned";
+    MISSES "proof-of-work.misses" "{0} asks {2} for a missing ancestor of block {1}.";
     ASKS_FOR_TIPS "proof-of-work.asks-for-tips" "{0} restarts at block {1} and asks the other nodes for any blocks that it has missed.";
     REFUSES_IDLE "proof-of-work.refuses-idle" "{2}'s block {1} has no valid proof of work, so {0} rejects it." => "refused";
-    REFUSES_THEFT "proof-of-work.refuses-theft" "{2}'s block {1} spends a coin twice or without its owner's signature, so {0} rejects it." => "refused";
+    REFUSES_THEFT "proof-of-work.refuses-theft" "{0} rejects {2}'s block {1}: it double-spends or lacks an owner's signature." => "refused";
     PAYS "proof-of-work.pays" "{0} signs one of its coins over to {1}." => "paid";
     DELIVERS "proof-of-work.delivers" "{1}'s payment has enough confirmations ({2}), so the {0} delivers the goods." => "delivered";
-    IS_CHEATED "proof-of-work.is-cheated" "{1} has double-spent its coin: the {0} has delivered the goods but won't be paid." => "coin spent twice" => "double spend";
-    IS_UNPAID "proof-of-work.is-unpaid" "{1}'s payment is no longer in the longest chain, but the {0} has already delivered the goods." => "payment gone";
-    ALTERS "proof-of-work.alters" "{0} rewrites block {1}. The block's hash changes from {2} to {3}, so later blocks no longer link to it. {0} has to mine block {1} and all later ones again." => "altered";
+    IS_CHEATED "proof-of-work.is-cheated" "{1} has double-spent: the {0} won't be paid for its goods." => "coin spent twice" => "double spend";
+    IS_UNPAID "proof-of-work.is-unpaid" "The {0} has delivered, but {1}'s payment has left the longest chain." => "payment gone";
+    ALTERS "proof-of-work.alters" "{0} rewrites block {1}. No later block links to its new hash, {3}." => "altered";
     HAS_NO_SUCH_BLOCK "proof-of-work.has-no-such-block" "{0} has no block {1}.";
-    RESTORED "proof-of-work.restored" "{0} can't catch up with the others, so it adopts their chain of {1} blocks, and its change is lost." => "alteration undone" => "change lost";
-    RETARGETS "proof-of-work.retargets" "The difficulty is adjusted: a block now takes {1} hashes on average instead of {0}." => "difficulty changed";
+    RESTORED "proof-of-work.restored" "{0} can't catch up, and loses its change to the others' {1}-block chain." => "alteration undone" => "change lost";
+    RETARGETS "proof-of-work.retargets" "The difficulty changes from {0} to {1} hashes per block, on average." => "difficulty changed";
     WORKS_ON_NOTHING "proof-of-work.works-on-nothing" "{0} accepts the chain up to block {1}, although it contains a block without valid proof of work.";
     IS_BEHIND "proof-of-work.is-behind" "{0} stays at block {1}, although it knows of a valid chain with more work.";
     TAKES_THEFT "proof-of-work.takes-theft" "{0} accepts the chain up to block {1}, although it contains a stolen or double-spent coin.";
     ARE_APART "proof-of-work.are-apart" "The chains of {0} and {1} differ by more than their last {2} blocks.";
-    REFUSES_FUTURE "proof-of-work.refuses-future" "{2}'s block {1} has a timestamp too far in the future, so {0} rejects it for now." => "refused";
+    REFUSES_FUTURE "proof-of-work.refuses-future" "{0} rejects {2}'s block {1} for now: its timestamp is too far ahead." => "refused";
     REFUSES_BACKDATED "proof-of-work.refuses-backdated" "The timestamp of {2}'s block {1} isn't later than the median of the blocks before it, so {0} rejects the block." => "refused";
     TAKES_FUTURE "proof-of-work.takes-future" "{0} accepts block {1}, although the block's timestamp lies {2} in the future.";
     TAKES_BACKDATED "proof-of-work.takes-backdated" "{0} accepts the chain up to block {1}, although it contains a backdated block.";
-    EARNS "proof-of-work.earns" "If block {1} stays in the longest chain, {0} earns the block reward and a fee for each payment in it.";
+    EARNS "proof-of-work.earns" "{0} earns the reward and fees if block {1} stays in the chain.";
     PROFITS "proof-of-work.profits" "With {1}% of the hash rate, {0} has earned {2}% of all rewards and fees so far.";
     REVERSED "proof-of-work.reversed" "The {0} has delivered the goods to {1}, but now follows a chain without the payment.";
     LOST "proof-of-work.lost" "The {0} has delivered the goods to {1}, but the confirmed payment is gone: the last stored copy of its block has been lost.";
@@ -46,7 +46,7 @@ netsplit_sim::story! {
     PLANS_LARGE "proof-of-work.plans-large" "{0} starts mining a large block, which only version 0.8 can process.";
     TOO_OLD "proof-of-work.too-old" "{0} runs version 0.7, so it can't mine a large block.";
     ALREADY_OLD "proof-of-work.already-old" "{0} already runs version 0.7.";
-    REFUSES_LARGE "proof-of-work.refuses-large" "Block {1} is too large for version 0.7, so {0} rejects it and every block built on it." => "block too large";
-    DOWNGRADES "proof-of-work.downgrades" "{0} downgrades to version 0.7 and builds on block {1}, in a chain without large blocks." => "downgraded";
+    REFUSES_LARGE "proof-of-work.refuses-large" "{0} rejects block {1}, which is too large for version 0.7." => "block too large";
+    DOWNGRADES "proof-of-work.downgrades" "{0} downgrades to version 0.7 and builds on block {1}." => "downgraded";
     RULES_DIFFER "proof-of-work.rules-differ" "Versions 0.7 and 0.8 disagreed on whether a large block is valid.";
 }
