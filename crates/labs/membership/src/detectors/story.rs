@@ -2,8 +2,8 @@
 
 netsplit_sim::story! {
     all STORY;
-    SUSPECTS "detectors.suspects" "{0} hasn't had a heartbeat from {1} for {2}, so it suspects that {1} has crashed." => "suspected";
-    SUSPECTS_UNANSWERED "detectors.suspects-unanswered" "{0} has had no ack from {1}, directly or through others, so it suspects {1}." => "unanswered" => "no ack";
+    SUSPECTS "detectors.suspects" "{0} suspects {1} after {2} without a heartbeat." => "suspected";
+    SUSPECTS_UNANSWERED "detectors.suspects-unanswered" "{0} suspects {1}: no ack has come, directly or through others." => "unanswered" => "no ack";
     TRUSTS_AGAIN "detectors.trusts-again" "{0} gets a sign of life from {1} and trusts it again." => "trusted again";
     ASKS_OTHERS "detectors.asks-others"
         "{0} hasn't had an ack from {1} yet. The link between them might be at fault, so {0} asks others to \
@@ -25,10 +25,10 @@ netsplit_sim::story! {
         "{0} hasn't had a heartbeat from {1} for {2}. Its suspicion level has reached φ = {3}, so it \
          suspects that {1} has crashed." => "suspected";
     BALANCER_AVOIDS "detectors.balancer-avoids"
-        "{1}'s heartbeat is late (φ = {2}), so {0}'s load balancer avoids {1} for now." => "load balancer reacts";
+        "{0}'s load balancer avoids {1}, whose heartbeat is late (φ = {2})." => "load balancer reacts";
     SCHEDULER_GIVES_UP "detectors.scheduler-gives-up"
-        "{1}'s heartbeat is very late (φ = {2}), so {0}'s job scheduler gives up on {1}." => "scheduler reacts";
-    USES_AGAIN "detectors.uses-again" "{0} gets a heartbeat from {1}. φ drops, so {0}'s applications can use {1} again.";
+        "{0}'s job scheduler gives up on {1}, because φ has reached {2}." => "scheduler reacts";
+    USES_AGAIN "detectors.uses-again" "A heartbeat lowers φ, so {0}'s applications can use {1} again.";
     REPORTS_NONE "detectors.reports-none" "{0} queries its failure detector, which suspects no member at that moment.";
     REPORTS_ONE "detectors.reports-one" "{0} queries its failure detector, which suspects {1}.";
     REPORTS_SEVERAL "detectors.reports-several" "{0} queries its failure detector, which suspects {1} members.";

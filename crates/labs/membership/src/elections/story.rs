@@ -7,19 +7,19 @@ netsplit_sim::story! {
     CHALLENGES "elections.challenges" "{0} sends an ELECTION message to every higher-numbered process: {1} and {2}." => "election started";
     CHALLENGES_ONE "elections.challenges-one" "{0} sends an ELECTION message to {1}, the only higher-numbered process." => "election started";
     ANSWERS "elections.answers" "{0} answers with an OK, because its number is higher than {1}'s.";
-    STANDS_BACK "elections.stands-back" "{0} gets an OK from {1}, so it gives up and waits for the election result." => "outranked";
+    STANDS_BACK "elections.stands-back" "{0} gets an OK from {1}, so it gives up and waits." => "outranked";
     LATE_OK "elections.late-ok" "The OK from {1} comes too late: {0} has already declared itself the leader.";
-    WINS_UNANSWERED "elections.wins-unanswered" "No higher-numbered process has answered in time, so {0} declares itself the leader." => "leader elected";
-    WINS_AS_HIGHEST "elections.wins-as-highest" "{0} knows of no running process with a higher number, so it declares itself the leader." => "leader elected";
-    TRIES_AGAIN "elections.tries-again" "{0} got an OK, but no winner has been announced, so it starts a new election." => "election repeated";
+    WINS_UNANSWERED "elections.wins-unanswered" "{0} declares itself the leader: no higher process has answered." => "leader elected";
+    WINS_AS_HIGHEST "elections.wins-as-highest" "{0} declares itself the leader: it knows of no higher running process." => "leader elected";
+    TRIES_AGAIN "elections.tries-again" "{0} starts a new election, because no winner has been announced." => "election repeated";
     FOLLOWS "elections.follows" "{0} accepts {1} as the leader.";
     STEPS_DOWN "elections.steps-down" "{0} hears that {1} is the leader, and steps down." => "leader replaced";
     STARTS_RING "elections.starts-ring" "{0} starts an election by sending its own number to {1}." => "election started";
     FORWARDS "elections.forwards" "{0} forwards the number {1}, which is higher than its own.";
     FORWARDS_LOWER "elections.forwards-lower" "{0} forwards the number {1}, although its own number is higher.";
     REPLACES "elections.replaces" "{0} replaces the number {1} with its own, higher number." => "number replaced";
-    DISCARDS "elections.discards" "{0} discards the number {1}, because it has already sent a higher one." => "number discarded";
-    WINS_RING "elections.wins-ring" "{0} gets its own number back from the ring, so it becomes the leader." => "leader elected";
+    DISCARDS "elections.discards" "{0} discards {1}, because it has already sent a higher number." => "number discarded";
+    WINS_RING "elections.wins-ring" "{0} gets its own number back, so it becomes the leader." => "leader elected";
     // The monitors report these events, because no process can observe them.
     TWO_LEADERS "elections.two-leaders" "{0} and {1} are both acting as the leader." => "two leaders";
     STILL_DIVIDED "elections.still-divided" "The election is over, but {0} and {1} both still lead.";

@@ -3,23 +3,23 @@
 netsplit_sim::story! {
     all STORY;
     STARTS "gossip.starts" "{0} makes update #{2}, with timestamp {1}, and starts spreading it." => "update started" => "update made";
-    HEARS "gossip.hears" "{0} hears the rumour of update #{2} from {1} and will spread it from the next cycle on.";
+    HEARS "gossip.hears" "{0} hears the rumour of update #{2} from {1}.";
     FINDS "gossip.finds" "{0} compares databases with {1} and gets update #{2}.";
     AGAIN "gossip.again"
         "{0} had lost interest in the rumour, but hears it again from {1} and goes back to spreading it.";
     LOSES_INTEREST "gossip.loses-interest"
-        "{0} loses interest in update #{1}, because it has been telling nodes that already knew it.";
+        "{0} loses interest in update #{1} after telling nodes that already knew.";
     SAID_ENOUGH "gossip.said-enough"
         "{0} loses interest in update #{1}. It gets no feedback, so it can't tell whether its partners \
          already knew it.";
-    ALL_KNOW "gossip.all-know" "{1} cycles after update #{2} was made, all {0} running nodes have it." => "everybody knows" => "all nodes know";
-    DIES_OUT "gossip.dies-out" "The rumour of update #{4} dies out after {0} cycles. Its residue is {3}%: it missed {1} of {2} running nodes." => "rumour died out";
-    ENDS "gossip.ends" "The rumour of update #{1} dies out after {0} cycles, and every running node has heard it." => "rumour died out";
-    DELETES "gossip.deletes" "{0} deletes the item and starts spreading a death certificate in its place." => "item deleted";
-    ERASES "gossip.erases" "{0} erases its copy of the item and keeps no record of the deletion." => "copy erased";
+    ALL_KNOW "gossip.all-know" "Update #{2} has reached all {0} running nodes in {1} cycles." => "everybody knows" => "all nodes know";
+    DIES_OUT "gossip.dies-out" "The rumour of update #{4} dies out, missing {1} of {2} running nodes." => "rumour died out";
+    ENDS "gossip.ends" "The rumour of update #{1} dies out after reaching every running node." => "rumour died out";
+    DELETES "gossip.deletes" "{0} deletes the item and starts spreading a death certificate." => "item deleted";
+    ERASES "gossip.erases" "{0} erases its copy and keeps no record of the deletion." => "copy erased";
     NOTHING_TO_ERASE "gossip.nothing-to-erase" "{0} has no copy of the item to erase.";
     GETS_CERTIFICATE "gossip.gets-certificate" "{0} gets a death certificate from {1}, so it knows that the item has been deleted.";
-    ALL_DELETED "gossip.all-deleted" "{1} cycles after the deletion, the death certificate has reached all {0} running nodes." => "deletion known to all";
+    ALL_DELETED "gossip.all-deleted" "The death certificate has reached all {0} running nodes in {1} cycles." => "deletion known to all";
     DISCARDS "gossip.discards"
         "{0} discards the death certificate, because the retention time has \
          expired." => "certificate discarded";
