@@ -20,7 +20,7 @@ pageTest("a lecturer draws two messages that cross, and plays them as an example
   await page.getByRole("textbox", { name: "Caption" }).fill("They have crossed.");
   await button(page, "Add a step").click();
   await page.getByRole("link", { name: "Play", exact: true }).click();
-  await page.getByText("A receives B's message").first().waitFor({ state: "attached" });
+  await page.getByText("A receives timestamp").first().waitFor({ state: "attached" });
 });
 
 pageTest("in Set up, a drag between time lines sends a message, whose event can be named", { route: "#/clocks" }, async ({ page }) => {

@@ -8,20 +8,20 @@ netsplit_sim::story! {
     all STORY;
     BROADCASTS "broadcast.broadcasts" "{0} broadcasts {1}.";
     DELIVERS "broadcast.delivers" "{0} receives {2}'s message {1} and delivers it.";
-    HOLDS_BACK "broadcast.holds-back" "{0} receives {1} but holds it back, because message {3} from {2} has to be delivered first." => "message held back";
-    RELEASES "broadcast.releases" "{0} can now take {1} out of the hold-back queue and deliver it." => "message released";
+    HOLDS_BACK "broadcast.holds-back" "{0} holds back {1} until it has delivered {2}'s message {3}." => "message held back";
+    RELEASES "broadcast.releases" "{0} delivers {1} from its hold-back queue." => "message released";
     AWAITS_NUMBER "broadcast.awaits-number" "{0} holds {1} back until the sequencer has numbered it.";
     NUMBERS "broadcast.numbers" "The sequencer assigns number {1} to {0} and tells every member." => "message numbered";
     PROPOSES "broadcast.proposes" "{0} holds {1} back and proposes priority {2} for it.";
-    AGREES "broadcast.agrees" "{0} has received all the proposals for {1} and announces the highest one, {2}, as the agreed priority." => "priority agreed";
+    AGREES "broadcast.agrees" "{0} announces the highest proposal, {2}, as the agreed priority of {1}." => "priority agreed";
     DELIVERS_IN_PLACE "broadcast.delivers-in-place" "{0} delivers {1}, because position {2} is next in the total order." => "delivered in total order";
     DELIVERS_AGAIN "broadcast.delivers-again" "{0} receives another copy of {1} and delivers it again.";
     RESENDS "broadcast.resends" "{0} hasn't received an acknowledgement from {1} and resends the message.";
-    STARTS_RESENDING "broadcast.starts-resending" "{0} has no acknowledgement from {1} and will keep resending until one arrives." => "acknowledgement overdue";
+    STARTS_RESENDING "broadcast.starts-resending" "{0} will keep resending until it gets an acknowledgement from {1}." => "acknowledgement overdue";
     REACHES_AGAIN "broadcast.reaches-again" "{0}'s messages are getting through to {1} again." => "link recovered";
-    NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, although {3} broadcast them in the opposite order." => "out of FIFO order";
-    NOT_CAUSAL "broadcast.not-causal" "{0} delivers {1} before {2}, although {3} wrote {1} after seeing {2} or one of its effects." => "effect before cause";
-    NOT_TOTAL "broadcast.not-total" "The delivery orders differ: {0} has delivered {2} before {3}, and {1} the other way round." => "orders differ";
+    NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, reversing {3}'s order." => "out of FIFO order";
+    NOT_CAUSAL "broadcast.not-causal" "{0} delivers {3}'s {1} before {2}, which causally precedes it." => "effect before cause";
+    NOT_TOTAL "broadcast.not-total" "{0} has delivered {2} before {3}, and {1} the other way round." => "orders differ";
 }
 
 // Property violations and broken assumptions.

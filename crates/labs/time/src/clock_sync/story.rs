@@ -4,24 +4,24 @@ netsplit_sim::story! {
     all STORY;
     ASKS "clock-sync.asks" "{0} asks {1} for the time.";
     ASKS_ALL "clock-sync.asks-all" "{0} asks {1} nodes for the time.";
-    ASKS_AGAIN "clock-sync.asks-again" "{0} has had no reply, so it can't correct its clock. It asks again." => "correction missed";
+    ASKS_AGAIN "clock-sync.asks-again" "{0} has had no reply, so it asks again." => "correction missed";
     NOT_CORRECTED "clock-sync.not-corrected" "{0} has had no correction from the master, so its clock is left to drift." => "correction missed";
     SETS_FORWARD "clock-sync.sets-forward" "{0} sets its clock forward by {1}." => "clock set";
-    RUNS_SLOWER "clock-sync.runs-slower" "{0} estimates that its clock is {1} ahead, and slews it: the clock runs slower until the offset is gone." => "runs slower" => "slewing";
+    RUNS_SLOWER "clock-sync.runs-slower" "{0} estimates that its clock is {1} ahead, and slows it down." => "runs slower" => "slewing";
     SETS_BACK "clock-sync.sets-back" "{0} steps its clock back by {1}." => "stepped back";
     RUNS_FASTER "clock-sync.runs-faster" "{0} estimates that its clock is {1} behind, and slews it: the clock runs faster until it has caught up.";
     IS_RIGHT "clock-sync.is-right" "{0}'s clock needs no correction.";
     NOBODY_AGREES "clock-sync.nobody-agrees" "{0} finds no time that a majority agrees on, so it leaves its clock alone." => "no majority";
     LEAVES_ITSELF_OUT "clock-sync.leaves-itself-out" "{0} leaves its own clock out of the average, because it disagrees with the majority." => "left out";
     LEFT_OUT "clock-sync.left-out" "{0} ignores {1}, whose clock disagrees with the majority." => "left out";
-    AVERAGE "clock-sync.average" "{0} averages {1} clocks and tells each computer how much to adjust its clock." => "average";
+    AVERAGE "clock-sync.average" "{0} averages {1} clocks and sends each computer its correction." => "average";
     TAKES_LEASE "clock-sync.takes-lease" "{0} starts a job with a lease of {1}.";
     LOGS "clock-sync.logs" "{0} writes log entry {1}.";
-    LOGS_OUT_OF_ORDER "clock-sync.logs-out-of-order" "{0} writes log entry {1}, but its timestamp is {2} earlier than the previous entry's." => "log out of order";
+    LOGS_OUT_OF_ORDER "clock-sync.logs-out-of-order" "{0}'s log entry {1} is stamped {2} before the previous one." => "log out of order";
     ENDS_JOB "clock-sync.ends-job" "By {0}'s clock, the lease has expired, so {0} ends its job.";
     // Reported by the monitors, which know the true time.
     APART "clock-sync.apart" "The clocks are {0} apart." => "apart" => "far apart";
-    OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s estimate of the time was {2} off, which is within its error bound of {1}." => "off after all" => "still off";
+    OFF_AFTER_ALL "clock-sync.off-after-all" "{0}'s estimate was {2} off, within its error bound of {1}." => "off after all" => "still off";
     UNCORRECTED "clock-sync.uncorrected" "{0} restarts without its earlier corrections, so its clock is {1} off." => "corrections lost";
 }
 

@@ -9,15 +9,15 @@ netsplit_sim::story! {
     all STORY;
     LOCAL "clocks.local" "Event {0}: {1} has an internal event with timestamp {2}.";
     SENDS "clocks.sends" "Event {0}: {1} sends {2} a message with timestamp {3}.";
-    RECEIVES "clocks.receives" "Event {0}: {1} receives {2}'s message with timestamp {3} and sets its own clock to {4}.";
-    PUTS "clocks.puts" "Event {0}: a client adds {1} to {2}'s cart. The cart is now: {3}.";
+    RECEIVES "clocks.receives" "Event {0}: {1} receives timestamp {3} and sets its clock to {4}.";
+    PUTS "clocks.puts" "Event {0}: {2} adds {1}, so its cart holds {3}.";
     TAKES "clocks.takes" "Event {0}: a client removes {1} from {2}'s cart. The cart is now: {3}.";
-    PUTS_MERGING "clocks.puts-merging" "Event {0}: a client adds {1} to {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
+    PUTS_MERGING "clocks.puts-merging" "Event {0}: {2} adds {1} and merges {3} siblings into one: {4}." => "siblings merged";
     TAKES_MERGING "clocks.takes-merging" "Event {0}: a client removes {1} from {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
     NEW_CART "clocks.new-cart" "{0} adopts a newer version of the cart: {1}.";
-    SIBLINGS "clocks.siblings" "{0} now has concurrent versions of the cart and keeps them as siblings: {1}." => "siblings";
-    ORDERED_YET_CONCURRENT "clocks.ordered-yet-concurrent" "{0} has Lamport timestamp {1}, and {2} has timestamp {3}. Even so, {0} didn't happen before {2}: they are concurrent." => "ordered, yet concurrent";
-    AHEAD_OF_PHYSICAL "clocks.ahead-of-physical" "{0}'s physical clock shows only {1}. Until it catches up, the hybrid clock keeps its time at {2} and uses its counter to order events." => "ahead of physical time";
+    SIBLINGS "clocks.siblings" "{0} keeps the cart's concurrent versions as siblings: {1}." => "siblings";
+    ORDERED_YET_CONCURRENT "clocks.ordered-yet-concurrent" "{0} and {2} are concurrent, despite their Lamport timestamps {1} and {3}." => "ordered, yet concurrent";
+    AHEAD_OF_PHYSICAL "clocks.ahead-of-physical" "{0}'s physical clock lags, so its hybrid clock stays at {2} and counts." => "ahead of physical time";
 }
 
 // Property violations.

@@ -8,21 +8,21 @@ netsplit_sim::story! {
     PAYS_ITSELF "snapshots.pays-itself" "{0} has no channel to itself. Choose another receiver.";
     CANNOT_PAY "snapshots.cannot-pay" "{0} can't send {1}: it has only {2}.";
     RECEIVES "snapshots.receives" "{0} receives {2} from {1} and now has {3}.";
-    STARTS "snapshots.starts" "{0} starts a snapshot: it records that it has {1}, and begins to record its incoming channels." => "snapshot started";
+    STARTS "snapshots.starts" "{0} starts a snapshot by recording its balance of {1}." => "snapshot started";
     STILL_RECORDING "snapshots.still-recording" "{0} doesn't start another snapshot, because it's still waiting for a marker." => "marker overdue";
     SKIPS "snapshots.skips" "{0} skips its periodic snapshot, because it's still waiting for a marker." => "marker overdue";
-    FIRST_MARKER "snapshots.first-marker" "{0} gets its first marker from {1}. It records that it has {2}, and that this incoming channel is empty." => "first marker";
-    CATCHES "snapshots.catches" "{0} receives {2} before {1}'s marker arrives, so it records that amount as in transit." => "payment in transit" => "amount in transit";
+    FIRST_MARKER "snapshots.first-marker" "{0} gets its first marker, from {1}, and records its balance: {2}." => "first marker";
+    CATCHES "snapshots.catches" "{0} records {2} as in transit: it arrived before {1}'s marker." => "payment in transit" => "amount in transit";
     CLOSES_EMPTY "snapshots.closes-empty" "{0} gets a marker from {1} and records that channel as empty.";
-    CLOSES "snapshots.closes" "{0} gets a marker from {1} and stops recording that channel, which contains {2}.";
-    COMPLETE "snapshots.complete" "The snapshot is complete. It shows {0} at the nodes and {1} in the channels, for a total of {2}." => "snapshot complete";
+    CLOSES "snapshots.closes" "{0} gets {1}'s marker and has recorded {2} on that channel.";
+    COMPLETE "snapshots.complete" "The finished snapshot totals {2}, including {1} in the channels." => "snapshot complete";
     MARKER_LOST "snapshots.marker-lost" "Snapshot {0} has lost a marker, so it can never finish." => "snapshot stuck";
     JOINS_STUCK "snapshots.joins-stuck" "{0} joins snapshot {1}, which has lost a marker and can never finish." => "snapshot stuck";
-    NEVER_HAPPENED "snapshots.never-happened" "The snapshot adds up to {0}, although the system was never in the recorded state while the snapshot was being taken." => "state never occurred";
+    NEVER_HAPPENED "snapshots.never-happened" "The snapshot totals {0}, although its state never occurred during the recording." => "state never occurred";
     RECORDS "snapshots.records" "For cut {2}, {0} records that it has {1}.";
     CONSISTENT "snapshots.consistent" "The cut is consistent: no message crosses it, and the recorded amounts add up to {0}." => "consistent cut with nothing in transit";
-    CONSISTENT_IN_TRANSIT "snapshots.consistent-in-transit" "The cut is consistent. The recorded amounts add up to {0}, and the other {1} is in transit: it was sent before the cut but hadn't arrived yet." => "consistent cut with money in transit" => "consistent cut with messages in transit";
-    INCONSISTENT "snapshots.inconsistent" "The cut is inconsistent: {1} received {2} before the cut, but {0} sent it after the cut. That amount is counted twice." => "inconsistent cut";
+    CONSISTENT_IN_TRANSIT "snapshots.consistent-in-transit" "The cut is consistent: {0} is recorded, and {1} is in transit." => "consistent cut with money in transit" => "consistent cut with messages in transit";
+    INCONSISTENT "snapshots.inconsistent" "The cut is inconsistent: {1} received {2} before it, but {0} sent that afterwards." => "inconsistent cut";
 }
 
 // Property violations.
