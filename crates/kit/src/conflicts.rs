@@ -6,9 +6,9 @@ use std::rc::Rc;
 
 netsplit_sim::story! {
     all STORY;
-    LATEST_WINS "conflicts.latest-wins" "{0} has two conflicting writes to {1}: {2} and {3}. The one with the later timestamp wins, so {4} is lost." => "write lost" => "latest wins";
-    KEEPS_BOTH "conflicts.keeps-both" "{0} has two conflicting writes to {1}. It keeps both {2} and {3} as siblings until a later write replaces them." => "conflict" => "siblings";
-    MERGES "conflicts.merges" "{0} has two conflicting writes to {1}: {2} and {3}. It merges the two lists into one: {4}." => "merged";
+    LATEST_WINS "conflicts.latest-wins" "{0} resolves a conflict on {1}: the later timestamp wins, and {4} is lost." => "write lost" => "latest wins";
+    KEEPS_BOTH "conflicts.keeps-both" "{0} keeps both conflicting writes to {1} as siblings: {2} and {3}." => "conflict" => "siblings";
+    MERGES "conflicts.merges" "{0} merges two conflicting writes to {1} into one list: {4}." => "merged";
 }
 
 netsplit_sim::choices! {

@@ -8,7 +8,7 @@ use netsplit_text::msg;
 
 netsplit_sim::story! {
     all STORY;
-    LOST "kit.data-lost" "{0} was told that {1} is stored, but the last copy has been lost.";
+    LOST "kit.data-lost" "{0} was told that {1} is stored, but no copy is left.";
 }
 
 /// The description of durability in a lab's table of properties.

@@ -29,7 +29,7 @@ netsplit_sim::story! {
     READ "client.read" "{0} reads {2} from {1}: {3}." => "client answered" => "request completed";
     QUEUES "client.queues" "{0} sends one request at a time, so {1} is queued.";
     REDIRECTS "client.redirects" "{0} isn't the leader, so it redirects {1} to {2}.";
-    NO_LEADER "client.no-leader" "{0} doesn't know which node is the leader, so it has to turn {1} away.";
+    NO_LEADER "client.no-leader" "{0} knows of no leader, so it turns {1} away.";
     TWICE "client.twice" "{0} has already executed this request from {1}, so it just sends the reply.";
 }
 
