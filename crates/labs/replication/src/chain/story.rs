@@ -6,7 +6,7 @@ netsplit_sim::story! {
     PASSES_ON "chain.passes-on" "{0} forwards {1} to {2}.";
     NOT_IN_CHAIN "chain.has-no-place" "{0} isn't part of the chain yet, so it ignores the request {1}.";
     ANSWERS "chain.answers" "{0} sends {1} an acknowledgement for the write {2}." => "answered";
-    READS "chain.reads" "The tail, {0}, answers {1}'s read from its own data: {2} is {3}." => "read";
+    READS "chain.reads" "The tail, {0}, answers {1}'s read: {2} is {3}." => "read";
     NO_LEASE "chain.is-not-sure"
         "{0} has no valid lease, so it can't be sure that it's still the tail. It doesn't answer {1}'s \
          read." => "not sure" => "no lease";
@@ -18,13 +18,13 @@ netsplit_sim::story! {
         "{0} has a new successor, {1}, which has the updates up to number {2}. {0} sends it any later \
          ones." => "linked again" => "new successor";
     COMES_BACK "chain.comes-back"
-        "{0} rejoins at the end of the chain, and {1} will send it the updates that it's missing.";
-    CAUGHT_UP "chain.caught-up" "{0} has caught up: it now has all updates up to number {1}." => "caught up";
-    DECLARES_DEAD "chain.taken-for-dead" "{0} has had no heartbeat from {1} for too long, so it declares {1} dead." => "taken out" => "removed";
+        "{0} rejoins at the chain's end and will catch up from {1}.";
+    CAUGHT_UP "chain.caught-up" "{0} has caught up: it has every update up to number {1}." => "caught up";
+    DECLARES_DEAD "chain.taken-for-dead" "{0} declares {1} dead after too long without a heartbeat." => "taken out" => "removed";
     ADMITS "chain.is-let-in"
         "{1} has caught up, so {0} makes it the tail and tells the \
          clients." => "let in" => "rejoined";
-    DECIDES_ALONE "chain.decides-alone" "With no master to ask, {0} declares {1} dead and becomes the tail itself." => "decided alone";
+    DECIDES_ALONE "chain.decides-alone" "With no master, {0} declares {1} dead and becomes the tail." => "decided alone";
     LINK_IS_SILENT "chain.link-is-silent"
         "{0}'s successor, {1}, has confirmed nothing for {2}, but the master only removes servers whose \
          heartbeats stop (fail-stop). If just the link has failed, all writes wait until it's healed.";

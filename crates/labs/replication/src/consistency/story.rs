@@ -3,18 +3,18 @@
 netsplit_sim::story! {
     all STORY;
     READS "consistency.reads" "{0} answers {1} from its own copy: {2} = {3}." => "own copy read" => "local read";
-    NOTHING "consistency.nothing" "{0} answers {1} from its own copy, which has no value for {2}." => "own copy read" => "local read";
+    NOTHING "consistency.nothing" "{0} tells {1} that its own copy has no value for {2}." => "own copy read" => "local read";
     ASKS_FOR_TURN "consistency.asks-for-turn" "{0} sends {1} to {2}, the sequencer, to be numbered." => "turn asked for" => "sent to sequencer";
-    NUMBERS "consistency.numbers" "{0}, the sequencer, gives {1} the number {2} and broadcasts it to the other servers." => "numbered";
+    NUMBERS "consistency.numbers" "{0}, the sequencer, gives {1} the number {2} and broadcasts it." => "numbered";
     IN_TURN "consistency.in-turn" "{0} executes {1} when its turn comes and answers {2}." => "answered in turn";
     ACCEPTS "consistency.accepts" "{0} accepts {1} from {2} without waiting for the other servers." => "accepted";
     COPIES "consistency.copies" "{0} applies {1}." => "copied" => "replicated";
-    HOLDS_BACK "consistency.holds-back" "{0} holds {1} back: an update that has to come first is still missing." => "held back";
+    HOLDS_BACK "consistency.holds-back" "{0} holds {1} back: an earlier update is still missing." => "held back";
     OLDER "consistency.older" "{0} discards {1} and keeps {2}, which has a later timestamp.";
     OTHER_SERVER "consistency.other-server" "{0} sends {2} to {1} instead of {3}, its usual server." => "server changed";
-    BEHIND_TOKEN "consistency.behind-token" "{0} hasn't applied all the updates in {1}'s token yet, so {2} has to wait." => "server behind token";
+    BEHIND_TOKEN "consistency.behind-token" "{0} makes {2} wait: it still lacks updates from {1}'s token." => "server behind token";
     CAUGHT_UP "consistency.caught-up" "{0} has caught up with {1}'s token and can now execute {2}.";
-    STALE "consistency.stale" "{0}'s read of {1} is stale: {2} was acknowledged before the read began." => "stale read";
+    STALE "consistency.stale" "{0}'s read is stale: {2} was acknowledged before it began." => "stale read";
     SESSION_ENDS "consistency.session-ends" "{0}'s session ends with the crash. After a restart it counts as a new client, so it might not see its earlier writes.";
     RETRIES "consistency.retries" "{0} has had no reply, so it sends {2} to {1} again.";
 }

@@ -9,23 +9,23 @@ netsplit_sim::story! {
     PUTS "crdt.puts" "The {0} adds “{1}” to the list.";
     TAKES_OFF "crdt.takes-off" "The {0} removes “{1}” from the list.";
     NOTHING "crdt.nothing" "There's nothing to change on the {0}.";
-    UNDOES "crdt.undoes" "The {0} undoes its own last text change: {1}. Other devices' changes are kept." => "undone";
+    UNDOES "crdt.undoes" "The {0} undoes only its own last text change: {1}." => "undone";
     REDOES "crdt.redoes" "The {0} redoes what it had undone: {1}." => "redone";
     RECEIVES "crdt.receives" "The {0} applies {1} from the {2}." => "copied" => "replicated";
-    MEANWHILE "crdt.meanwhile" "The {0} merges {1} from the {2} with concurrent changes to the text." => "merged";
-    BOTH_DELETED "crdt.both-deleted" "The {1} has also deleted “{2}”, which was already gone on the {0}." => "deleted twice";
-    LEFT_OVER "crdt.left-over" "The {1} deleted “{2}” without having seen new text that was typed there. The {0} keeps the new text." => "left over";
-    TWO_TITLES "crdt.two-titles" "The {0} has two concurrent titles, “{1}” and “{2}”. Its register holds only one, so “{3}” stays and “{4}” is lost." => "title lost";
-    STAYS "crdt.stays" "“{1}” stays on the {0}'s list: the {2} removed it without having seen the latest addition." => "stays on the list" => "addition wins";
-    HOLDS_BACK "crdt.holds-back" "The {0} holds back {1} until the changes that it depends on have arrived." => "held back";
+    MEANWHILE "crdt.meanwhile" "The {0} merges {1} from the {2} with concurrent changes." => "merged";
+    BOTH_DELETED "crdt.both-deleted" "The {1} also deleted “{2}”, which was already gone on the {0}." => "deleted twice";
+    LEFT_OVER "crdt.left-over" "The {0} keeps new text that the {1} hadn't seen when deleting “{2}”." => "left over";
+    TWO_TITLES "crdt.two-titles" "The {0}'s register keeps “{3}”, so the concurrent title “{4}” is lost." => "title lost";
+    STAYS "crdt.stays" "The {0} keeps “{1}”: the {2} removed it without seeing the latest addition." => "stays on the list" => "addition wins";
+    HOLDS_BACK "crdt.holds-back" "The {0} holds back {1} until the changes it depends on arrive." => "held back";
     KNOWS "crdt.knows" "The {0} already has {1} and ignores the copy from the {2}." => "ignored";
     TWICE "crdt.twice" "The {0} applies {1} from the {2} a second time." => "done twice" => "applied twice";
     NO_NEWS "crdt.no-news" "The {1}'s state contains nothing new for the {0}.";
     TAKES_OVER "crdt.takes-over" "The {0} adopts the {1}'s newer state." => "copied" => "replicated";
-    MERGES "crdt.merges" "The {0} merges the {1}'s state into its own: each had changes that the other lacked." => "merged";
+    MERGES "crdt.merges" "The {0} merges the {1}'s state: each had changes the other lacked." => "merged";
     FULL "crdt.full" "The {0} rejects {1}: that would take its guest count over the limit of {2}." => "guest rejected";
     TOO_FEW "crdt.too-few" "The {0} rejects {1}: that would take its guest count below zero.";
-    SHARE_USED "crdt.share-used" "The {0} rejects {1}: its share of the seats is only {2} of {3}. The seats that look free belong to other devices, which might be giving them away right now." => "guest rejected";
+    SHARE_USED "crdt.share-used" "The {0} rejects {1}: its share is only {2} of {3} seats." => "guest rejected";
 }
 
 // Explanations of violated properties.

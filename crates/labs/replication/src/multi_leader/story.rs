@@ -2,12 +2,12 @@
 
 netsplit_sim::story! {
     all STORY;
-    ACCEPTS "multi-leader.accepts" "{0} accepts {1} from {2} and acknowledges it without waiting for the other leaders." => "accepted";
+    ACCEPTS "multi-leader.accepts" "{0} acknowledges {1} to {2} without waiting for the other leaders." => "accepted";
     COPIES "multi-leader.copies" "{0} receives {1}, a write that {2} accepted." => "copied" => "replicated";
     READS "multi-leader.reads" "{0} answers {1} from its own replica: {2} is {3}." => "value read" => "local read";
-    FINDS_NOTHING "multi-leader.finds-nothing" "{0} answers {1} from its own replica, which has no value for {2}." => "value read" => "local read";
-    HOLDS_BACK "multi-leader.holds-back" "{0} holds back {1} until all the writes that happened before it have arrived." => "held back";
-    NEWEST_STAYS "multi-leader.newest-stays" "{0} has two conflicting writes to {1}: {2} and {3}. It keeps the one that arrived last, so {4} is lost." => "write lost" => "latest wins";
+    FINDS_NOTHING "multi-leader.finds-nothing" "{0} tells {1} that its own replica has no value for {2}." => "value read" => "local read";
+    HOLDS_BACK "multi-leader.holds-back" "{0} holds back {1} until all causally earlier writes have arrived." => "held back";
+    NEWEST_STAYS "multi-leader.newest-stays" "{0} keeps {3} for {1} because it arrived last; the conflicting {4} is lost." => "write lost" => "latest wins";
     DESTROYED "multi-leader.destroyed" "{0}'s data centre burns down, and everything on its disk is gone." => "data centre destroyed";
     UNREPLICATED "multi-leader.unreplicated"
         "{0} got an acknowledgement for {1}, but no running leader has that write. It's lost unless a copy \

@@ -4,13 +4,13 @@ netsplit_sim::story! {
     all STORY;
     ALONE "partitions.alone" "{0} accepts {1} from {2} without waiting for the other servers." => "answered alone" => "local reply";
     READS "partitions.reads" "{0} answers {1} from its own replica: {2} is {3}." => "answered alone" => "local reply";
-    FINDS_NOTHING "partitions.finds-nothing" "{0} answers {1} from its own replica, which has no value for {2}." => "answered alone" => "local reply";
-    TOGETHER "partitions.together" "{0} has a quorum for {2} ({3} of {4} servers, including itself), so it replies to {1}." => "answered together" => "quorum reached";
-    REFUSES "partitions.refuses" "{0} refuses {1}'s request ({2}) because it has reached only {3} of the {4} servers that it needs, counting itself. The store stays consistent, but it isn't available to {1}." => "refused";
-    UNCONFIRMED "partitions.unconfirmed" "{0} can't acknowledge {1}'s write ({2}) because it has reached only {3} of the {4} servers that it needs, counting itself. The write might still take effect later." => "refused";
+    FINDS_NOTHING "partitions.finds-nothing" "{0} tells {1} that its own replica has no value for {2}." => "answered alone" => "local reply";
+    TOGETHER "partitions.together" "{0} has a quorum for {2} ({3} of {4} servers) and replies." => "answered together" => "quorum reached";
+    REFUSES "partitions.refuses" "To stay consistent, {0} refuses {1}: it reached only {3} of {4} required servers." => "refused";
+    UNCONFIRMED "partitions.unconfirmed" "{0} can't acknowledge {2} without a quorum of {4}, but it might take effect." => "refused";
     GIVES_UP "partitions.gives-up" "{0}'s request ({1}) has failed.";
     UNSURE "partitions.unsure" "{0} gives up on {1} and can't tell whether that write will take effect.";
-    STALE "partitions.stale" "{0} has read stale data: {1}'s write {2} was acknowledged before the read began." => "stale read";
+    STALE "partitions.stale" "{0} has read stale data: {2} was acknowledged before the read began." => "stale read";
 }
 
 // Explanations of violated properties.

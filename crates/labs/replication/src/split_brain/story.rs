@@ -9,27 +9,27 @@ netsplit_sim::story! {
     HOLDS "split.holds" "{0} already holds the lease, so it doesn't ask again.";
     BUSY "split.busy" "{0} doesn't ask for the lease, because it's still busy with its previous attempt.";
     REFUSED "split.refused" "{0} has granted the lease to {2}, so it refuses {1}.";
-    OUTBID "split.outbid" "{0} refuses {2}'s request for a lease with token {1}: it has already granted a lease with that token or a higher one.";
-    NO_MAJORITY "split.no-majority" "{0} doesn't get the lease: only {1} of {2} replicas granted it in time." => "no majority";
-    TURNED_DOWN "split.turned-down" "{0} doesn't get the lease, because it was refused by {1} of {2} replicas.";
-    ACQUIRES "split.acquires" "{0} leads for {4} with token {1}: at least {2} of {3} replicas have granted it the lease." => "leader";
+    OUTBID "split.outbid" "{0} refuses {2}: it has already granted token {1} or a higher one.";
+    NO_MAJORITY "split.no-majority" "{0} gets no lease: only {1} of {2} replicas agreed in time." => "no majority";
+    TURNED_DOWN "split.turned-down" "{0} doesn't get the lease: {1} of {2} replicas refused.";
+    ACQUIRES "split.acquires" "{0} wins the lease and leads for {4} with token {1}." => "leader";
     EXPIRES "split.expires" "{0}'s lease with token {1} has expired.";
-    EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease with token {1} expires in the middle of an update, but {0} carries on." => "lease over at work" => "expired mid-update";
-    RELEASES "split.releases" "{0} steps down and asks the replicas to release its lease (token {1}) early." => "lease given back" => "lease released";
-    WORKS "split.works" "{0} has read the current value, {1}. Working out the new one takes {2}.";
-    WRITES "split.writes" "{0} adds to the {1} that it read earlier, and writes {2} with token {3}.";
-    WRITES_LATE "split.writes-late" "{0}'s lease has expired, but {0} doesn't check. It writes {2} with token {3}, based on the {1} that it read earlier." => "late write";
+    EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease (token {1}) expires during an update, but {0} carries on." => "lease over at work" => "expired mid-update";
+    RELEASES "split.releases" "{0} steps down and releases its lease (token {1}) early." => "lease given back" => "lease released";
+    WORKS "split.works" "{0} has read {1} and needs {2} to compute the new value.";
+    WRITES "split.writes" "Having read {1}, {0} now writes {2} with token {3}.";
+    WRITES_LATE "split.writes-late" "{0} writes {2} with token {3}, without noticing that its lease has expired." => "late write";
     GIVES_UP "split.gives-up" "{0} has had no reply, and its lease will expire too soon for another try, so it gives up on this update.";
-    DONE "split.done" "The {0} accepts {1}'s write with token {2}. It now holds {3}; the acknowledged updates add up to {4}." => "deposit" => "write accepted";
-    REJECTS "split.rejects" "The {0} rejects {1}'s token {2}, because it has already seen a newer one. It still holds {3}." => "rejected";
-    REJECTS_SECOND "split.rejects-second" "The {0} rejects {1}'s token {2}, because a different worker has already used it. The {0} still holds {3}." => "rejected";
-    KEEPS_OUT "split.keeps-out" "The {0} ignores {1}'s request with token {2}, because {1} is fenced off. The {0} still holds {3}." => "kept out" => "fenced off";
+    DONE "split.done" "The {0} accepts {1}'s write with token {2}: {3}. Acknowledged updates total {4}." => "deposit" => "write accepted";
+    REJECTS "split.rejects" "The {0} keeps {3} and rejects {1}: it has seen a newer token." => "rejected";
+    REJECTS_SECOND "split.rejects-second" "The {0} keeps {3} and rejects {1}: another worker has already used token {2}." => "rejected";
+    KEEPS_OUT "split.keeps-out" "The {0} ignores {1}, which is fenced off, and still holds {3}." => "kept out" => "fenced off";
     READS "split.reads" "{1}'s read request with token {2} reaches the {0}, which holds {3}.";
-    SHOOTS "split.shoots" "{1} hasn't released its lease cleanly and might still write. Before taking over, {0} asks the power switch to turn {1} off." => "STONITH";
+    SHOOTS "split.shoots" "Before taking over, {0} asks to power off {1}, which might still write." => "STONITH";
     CUTS_POWER "split.cuts-power" "At {2}'s request, the {0} switch sends {1} the signal that cuts its power. Unless {1} has rebooted, its requests are already being ignored.";
     IS_SHOT "split.is-shot" "{0} loses power, and its memory is wiped. It will reboot later." => "shot";
     FENCES_ITSELF "split.fences-itself" "{0} learns from a reply that it's fenced off. The power-off signal hasn't reached it, so it reboots itself." => "shot";
-    CONFLICT "split.conflict" "The {0} rejects {1}'s conditional write (token {2}): the value has changed since {1} read it, and is now {3}." => "conflict";
+    CONFLICT "split.conflict" "The {0} rejects {1}'s conditional write: the value has changed to {3}." => "conflict";
 }
 
 // Explanations of violated properties.
