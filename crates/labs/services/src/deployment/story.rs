@@ -6,28 +6,28 @@ netsplit_sim::story! {
     REPLACES "deployment.replaces" "The {0} tells {1} to restart with version {2}.";
     STOPS_ALL "deployment.stops-all" "The {0} tells all servers to stop.";
     STARTS_ALL "deployment.starts-all" "All servers have stopped, so the {0} starts them with version {1}.";
-    IS_READY "deployment.is-ready" "{0} has reported that it's running version {1} and is ready for requests.";
-    WATCHES "deployment.watches" "The {0} will watch the new version for at least {1} before all users get it." => "watched" => "watching";
-    DOES_WELL "deployment.does-well" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's good enough, so the {0} promotes the new version." => "does well" => "promoted";
+    IS_READY "deployment.is-ready" "{0} has reported that it's ready with version {1}.";
+    WATCHES "deployment.watches" "The {0} will watch the new version for at least {1}." => "watched" => "watching";
+    DOES_WELL "deployment.does-well" "The new version passes: {1} of {2} requests failed, against {3} of {4} on the old." => "does well" => "promoted";
     WITHIN_TOLERANCE "deployment.within-tolerance" "With the new version, {1} of {2} requests have failed. There is no control group, but that's within the error tolerance, so the {0} promotes the new version." => "does well" => "promoted";
     TOO_FEW_FAILURES "deployment.too-few-failures" "With the new version, {1} of {2} requests have failed. That's above the error tolerance, but too few failures to be sure, so the {0} keeps watching." => "inconclusive";
     INCONCLUSIVE "deployment.inconclusive" "With the new version, {1} of {2} requests have failed; with the old one, {3} of {4}. That's inconclusive, so the {0} keeps watching." => "inconclusive";
-    TOO_FEW "deployment.too-few" "The bake time is over, but the new version has handled {1} of the {2} requests needed for a verdict, so the {0} keeps watching." => "inconclusive";
+    TOO_FEW "deployment.too-few" "The {0} keeps watching: a verdict needs {2} requests, and it has {1}." => "inconclusive";
     UNCHECKED "deployment.nobody-looked" "The bake time is over, and the {0} promotes the new version without checking its error rate.";
-    DOES_BADLY "deployment.does-badly" "With the new version, {1} of {2} requests have failed; with the old one, only {3} of {4}. So the {0} withdraws the new version." => "does badly" => "high error rate";
+    DOES_BADLY "deployment.does-badly" "The new version is withdrawn: {1} of {2} requests failed, against {3} of {4} on the old." => "does badly" => "high error rate";
     BLAMED "deployment.blamed" "With the new version, {1} of {2} requests have failed. There is no control group, so the {0} blames the new version and withdraws it." => "does badly" => "high error rate";
     SWITCHED_OFF "deployment.switched-off" "The {0} switches the new feature off. No server has to restart." => "switched off" => "feature off";
-    SWITCHES "deployment.switches" "The {0} switches all new requests over to the other set of servers." => "switched over" => "traffic switched";
+    SWITCHES "deployment.switches" "The {0} switches new requests to the other set of servers." => "switched over" => "traffic switched";
     IS_OUT "deployment.is-out" "The {0} has completed the rollout of version {1}." => "rolled out" => "rollout done";
     NOBODY_THERE "deployment.nobody-there" "The {0} refuses request {1}: no server is ready." => "nobody there" => "no server ready";
     NO_ANSWER "deployment.no-answer" "Request {1}, which the {0} sent {2} ago, has timed out." => "no answer" => "no reply";
-    CANNOT_READ "deployment.cannot-read" "{0} still runs the old version, so it can't read a record in format {1}." => "can't read" => "unreadable";
+    CANNOT_READ "deployment.cannot-read" "{0}'s old version can't read a record in format {1}." => "can't read" => "unreadable";
     FAILS "deployment.fails" "Request {1} fails on {0}: the new version has a bug.";
     FAILS_ANYWAY "deployment.fails-anyway" "Request {1} fails on {0}, for a reason that has nothing to do with its version.";
     MISSES "deployment.misses" "Request {1} reaches {0} too late: the server is already restarting.";
     NO_RECORD "deployment.no-record" "{0} gets no reply from the database, so request {1} fails." => "no database";
-    MISSES_SERVER "deployment.misses-server" "The {0} ends the rollout without noticing that {1} still runs version 1." => "server missed";
-    RUNS_RETIRED_CODE "deployment.runs-retired-code" "{0} runs version 1, so the flag in request {1} activates retired code, which keeps repeating the order." => "retired code runs";
+    MISSES_SERVER "deployment.misses-server" "The {0} ends the rollout, unaware that {1} still runs version 1." => "server missed";
+    RUNS_RETIRED_CODE "deployment.runs-retired-code" "Request {1}'s flag activates retired code on {0}, which keeps repeating the order." => "retired code runs";
 }
 
 // Explanations of violated properties.

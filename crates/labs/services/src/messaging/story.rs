@@ -8,11 +8,11 @@ netsplit_sim::story! {
          acknowledgement." => "known order" => "duplicate";
     RECONNECTS "messaging.reconnects" "The shop has opened a new connection, so the {0} continues with order {1}.";
     GIVES "messaging.gives" "The {0} delivers order {1} to {2}.";
-    GIVES_AGAIN "messaging.gives-again" "The {0} has no acknowledgement from {2} for order {1}. It can't tell whether the order was packed, so it requeues the order." => "given again" => "redelivered";
+    GIVES_AGAIN "messaging.gives-again" "The {0} requeues order {1}: {2} might have packed it, but hasn't acknowledged it." => "given again" => "redelivered";
     PACKS "messaging.packs" "{0} has packed order {1}." => "packed";
     CANNOT "messaging.cannot" "{0} can't pack order {1} and returns it to the queue.";
-    SETS_ASIDE "messaging.sets-aside" "Attempt {2} to pack order {1} has failed, so the {0} moves it to the dead-letter queue." => "set aside" => "dead-lettered";
-    SHARES_ANEW "messaging.shares-anew" "The {0} has a new packer, so it rebalances the customers among all packers." => "shared anew" => "rebalanced";
+    SETS_ASIDE "messaging.sets-aside" "After failed attempt {2}, order {1} goes to the dead-letter queue." => "set aside" => "dead-lettered";
+    SHARES_ANEW "messaging.shares-anew" "The {0} has a new packer, so it rebalances the customers." => "shared anew" => "rebalanced";
     DROPS_PACKER "messaging.drops-packer"
         "{1} hasn't asked for more work in time, so the {0} rebalances the customers among the other \
          packers." => "shared anew" => "rebalanced";
@@ -25,9 +25,9 @@ netsplit_sim::story! {
         "{0} finds order {1} in its own list of handled orders, so it just sends another \
          acknowledgement." => "deduplicated";
     ASKS_TO_SHIP "messaging.asks-to-ship" "{0} has a parcel ready for order {1}. It is only shipped if the database records it.";
-    SHIPS "messaging.ships" "The {0} records the shipment of order {1} and the order's ID in one transaction." => "shipped";
-    SHIPS_WITHOUT_ID "messaging.ships-without-id" "The {0} records the shipment of order {1}, but leaves the order's ID for a second write." => "shipped";
-    SHIPPED_BEFORE "messaging.shipped-before" "The {0} already has the ID of order {1}, so {2}'s transaction changes nothing: no second lamp is shipped." => "deduplicated";
+    SHIPS "messaging.ships" "The {0} records order {1}'s shipment and ID in one transaction." => "shipped";
+    SHIPS_WITHOUT_ID "messaging.ships-without-id" "The {0} records order {1}'s shipment, leaving its ID for a second write." => "shipped";
+    SHIPPED_BEFORE "messaging.shipped-before" "The {0} already has order {1}'s ID, so {2} ships no second lamp." => "deduplicated";
     // Narrated by the monitors, because only an observer of all nodes can detect these events.
     PACKED_TWICE "messaging.packed-twice" "Order {0} has been packed again, so the customer gets another lamp." => "packed twice";
     LOST "messaging.lost" "Order {0} is lost: it was never packed, and no node has it any more." => "lost";

@@ -1,24 +1,24 @@
 netsplit_sim::story! {
     all STORY;
-    PAYS "rpc.pays" "{0} places order {2} and calls pay(40) on the {1} server as if it were a local procedure.";
+    PAYS "rpc.pays" "For order {2}, {0} calls pay(40) as if it were local.";
     WAITS "rpc.waits" "{0} makes one call at a time, so order {1} has to wait until the call for order {2} ends." => "call waits";
     ASKS "rpc.asks" "{0} asks the {1} server how much has been paid so far.";
-    TAKES_MONEY "rpc.takes-money" "The {0} server takes {1} from {2} for order {4}: {3} in total." => "money taken" => "payment made";
+    TAKES_MONEY "rpc.takes-money" "The {0} server takes {1} for order {4}: {3} in total." => "money taken" => "payment made";
     LOOKS_UP "rpc.looks-up" "The {0} server looks up how much {1} has paid: {2}.";
     RETURNS "rpc.returns" "{0}'s call returns: {1} paid so far." => "call returns";
-    ASKS_AGAIN "rpc.asks-again" "{0} has had no reply from the {2} server for {1}. The call or the reply might have been lost, so the call for order {3} is sent again." => "sent again" => "retransmitted";
+    ASKS_AGAIN "rpc.asks-again" "{0} retries order {3}: the call or the reply might have been lost." => "sent again" => "retransmitted";
     KNOWS_THE_CALL "rpc.knows-the-call"
         "The {0} server has already executed a call from {1} with this identifier, so it just resends the \
          reply." => "known call" => "duplicate";
     KNOWS_THE_KEY "rpc.knows-the-key"
         "The {0} server already has the idempotency key of {1}'s order {2}, so it just sends the \
          reply." => "known order" => "duplicate";
-    UNKNOWN_EXPORT "rpc.unknown-export" "The {0} server has restarted since {1} bound to it. It might already have executed this call, so it refuses the call." => "refused";
+    UNKNOWN_EXPORT "rpc.unknown-export" "The restarted {0} server refuses {1}'s call, which it might already have executed." => "refused";
     NOBODY_KNOWS "rpc.nobody-knows" "{0}'s call fails. The caller can't tell whether it was executed." => "nobody knows" => "outcome unknown";
     TRIES_AGAIN "rpc.tries-again" "{0} tries again, with a new call for the same order.";
     QUEUES "rpc.queues" "The {0} server is busy, so {1}'s call has to wait in its queue.";
-    DEADLINE_EXCEEDED "rpc.deadline-exceeded" "{0} gives up on the call, because its deadline of {1} has passed." => "deadline exceeded";
-    DROPS_EXPIRED "rpc.drops-expired" "The {0} server drops {1}'s call without executing it: the call had {2} left and was queued for {3}." => "expired call dropped";
+    DEADLINE_EXCEEDED "rpc.deadline-exceeded" "{0} gives up: the call's deadline of {1} has passed." => "deadline exceeded";
+    DROPS_EXPIRED "rpc.drops-expired" "The {0} server drops {1}'s call, which expired during {3} in the queue." => "expired call dropped";
     // Narrated by the monitors, because only an observer of all nodes can detect this.
     PAID_TWICE "rpc.paid-twice" "{0} has now paid {2} times for order {1}." => "paid twice" => "paid again";
 }

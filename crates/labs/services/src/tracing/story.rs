@@ -10,16 +10,16 @@ netsplit_sim::story! {
          its call for order {2}." => "given up" => "abandoned";
     ANSWERED "tracing.answered" "{0} gets the reply to order {2} after {1}." => "answered";
     SLOW "tracing.slow"
-        "{0} has had to wait {1} for order {2}. Which service was slow?" => "slow answer" => "slow reply";
+        "{0} waited {1} for order {2}. Which service was slow?" => "slow answer" => "slow reply";
     FAILED "tracing.failed"
-        "{0}'s order {1} ends without a confirmation after {2}, but might be partly done." => "failed";
+        "{0}'s order {1} ends unconfirmed after {2}, but might be partly done." => "failed";
     KEEPS "tracing.keeps" "The {0} stores a trace (spans so far: {1}, longest span: {2})." => "trace kept";
     DROPS "tracing.drops"
         "The {0} drops a trace (spans: {1}), because no span failed and the longest took only \
          {2}." => "trace dropped";
-    ADDS_LATE "tracing.adds-late" "The {1} service's span arrives after the root span. The {0} adds it to the same trace, which now has {2} spans." => "late span";
+    ADDS_LATE "tracing.adds-late" "The {0} adds a span that arrived after the root span, making {2}." => "late span";
     BOTTLENECK "tracing.bottleneck"
-        "The {0} service spent {1} on its own part of order {2}, far longer than usual." => "bottleneck";
+        "The {0} service itself spent an unusually long {1} on order {2}." => "bottleneck";
     // Reported by the monitors, since no single node can detect this.
     BEFORE_ITS_CAUSE "tracing.before-its-cause"
         "The timestamps say that the {0} service started work {1} before its caller, the {2} service. Their \
