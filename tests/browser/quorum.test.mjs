@@ -20,7 +20,7 @@ if (THOROUGH)
   });
 
 // The story's line for the stale read.
-const STALE = /Ben reads stale data: x = 2/;
+const STALE = /Ben's read is stale: x = 2/;
 
 pageTest("a stale read is reported and violates linearizability, and is gone with R + W > N", { route: "#/quorum?scenario=stale-read" }, async ({ page }) => {
   await seek(page, 1_400);
