@@ -5,29 +5,29 @@ netsplit_sim::story! {
     READS "caches.reads" "{0} needs the item and checks the cache first.";
     WRITES "caches.writes" "{0} asks the database to change the value to {1}.";
     BUSY "caches.busy" "{0} refuses this request, because it is still handling the previous one." => "request refused";
-    QUEUES "caches.queues" "{0} is busy, so the write of {1} waits until its current request has finished." => "write queued";
+    QUEUES "caches.queues" "{0} is busy, so the write of {1} has to wait." => "write queued";
     STARTS_EMPTY "caches.starts-empty" "The cache keeps its copies only in memory, so it restarts empty and the next read misses." => "cache empty";
-    HIT "caches.hit" "{0}'s request is a cache hit: the cache replies with {1}, and the database isn't queried." => "cache hit";
-    MISS "caches.miss" "{0}'s request is a cache miss, so the value has to come from the database." => "cache miss";
-    MISS_WITH_TOKEN "caches.miss-with-token" "{0}'s request is a cache miss. The cache issues lease token {1}, and the value has to come from the database." => "cache miss";
+    HIT "caches.hit" "{0} gets {1} without querying the database: a cache hit." => "cache hit";
+    MISS "caches.miss" "{0} has a cache miss, so it needs the database." => "cache miss";
+    MISS_WITH_TOKEN "caches.miss-with-token" "{0} has a cache miss and gets lease token {1}." => "cache miss";
     TOLD_TO_WAIT "caches.told-to-wait" "The cache tells {0} to wait, because {1} is already fetching the value." => "told to wait";
     SELECTS "caches.selects" "The database tells {0} that the value is {1}.";
     STORES "caches.stores" "{0} stores {1} in the cache." => "cache filled";
-    REJECTS_SET "caches.rejects-set" "The cache refuses to store {1} for {0}, because lease token {2} is no longer valid." => "set rejected";
-    DELETES "caches.deletes" "{0} deletes the cached copy, so the next read will be a miss." => "key deleted";
+    REJECTS_SET "caches.rejects-set" "The cache rejects {1} from {0}: lease token {2} is no longer valid." => "set rejected";
+    DELETES "caches.deletes" "{0} deletes the cached copy, so the next read will miss." => "key deleted";
     DELETES_TOKEN "caches.deletes-token" "{0} deletes the key from the cache, which invalidates {1}'s lease token." => "key deleted";
-    TTL_ENDS "caches.ttl-ends" "The cached copy expires, because its time to live of {0} ms has run out." => "copy expired";
+    TTL_ENDS "caches.ttl-ends" "The cached copy's time to live, {0} ms, has run out." => "copy expired";
     COMMITS "caches.commits" "The database commits {0}'s write. The value is now {1}." => "price changed" => "value changed";
     WRITTEN "caches.written" "{0} tells its user that the value has been changed to {1}." => "write finished";
     LOCAL_HIT "caches.local-hit" "{0} reads {1} from its own cache, without sending a message." => "cache hit";
-    LOCAL_MISS "caches.local-miss" "{0} has no valid copy of the item, so it queries the database." => "cache miss";
+    LOCAL_MISS "caches.local-miss" "{0} has no valid copy, so it queries the database." => "cache miss";
     GRANTS_LEASE "caches.grants-lease" "The database sends {0} the value, {1}, along with a read lease for {2} ms.";
     PROMISES_CALLBACK "caches.promises-callback" "The database sends {0} the value, {1}, and promises a callback before it changes.";
-    DEFERS_WRITE "caches.defers-write" "The database waits for the cached copies to be invalidated before it lets {0} write {1}." => "write delayed";
+    DEFERS_WRITE "caches.defers-write" "{0}'s write of {1} waits until the cached copies are invalidated." => "write delayed";
     APPROVES "caches.approves" "{0} drops its cached copy and approves the write.";
     LEASE_ENDS "caches.lease-ends" "{0} stops using its cached copy, because its lease has expired." => "copy expired";
-    WAITED_OUT "caches.waited-out" "{0} hasn't answered, but its lease has expired, so the database stops waiting for approval." => "lease waited out";
-    GIVES_UP "caches.gives-up" "{0} hasn't answered the callback, so the database stops waiting for a reply." => "callback abandoned";
+    WAITED_OUT "caches.waited-out" "The database stops waiting for {0}, whose lease has expired." => "lease waited out";
+    GIVES_UP "caches.gives-up" "The database stops waiting for {0} to answer the callback." => "callback abandoned";
     CACHE_SILENT "caches.cache-silent" "{0} gets no reply from the cache, so it asks again." => "no reply";
     DATABASE_SILENT "caches.database-silent" "{0} gets no reply from the database, so it asks again." => "no reply";
     CACHE_TIMES_OUT "caches.cache-times-out" "{0} still has no reply from the cache, so it treats the cache as down." => "cache timed out";
@@ -40,14 +40,14 @@ netsplit_sim::story! {
     CACHE_IS_BACK "caches.cache-is-back" "{0} gets a reply from the cache, so it uses the cache again.";
     DATABASE_IS_BACK "caches.database-is-back" "{0} gets a reply from the database, so it uses the database again.";
     DELETES_IN_DOUBT "caches.deletes-in-doubt" "{0} asks the cache to delete the key, in case the database has stored the write that timed out.";
-    FINDS_INVALID "caches.finds-invalid" "{0} finds an invalid value, {1}, in the cache, so it deletes the key and tries again." => "invalid price" => "invalid value";
+    FINDS_INVALID "caches.finds-invalid" "{0} deletes an invalid value, {1}, from the cache and tries again." => "invalid price" => "invalid value";
     STILL_INVALID "caches.still-invalid" "{0}'s read fails, because the database has returned an invalid value, {1}." => "invalid price" => "invalid value";
-    QUERY_FAILS "caches.query-fails" "{0}'s query times out, because the database had no free connection for it." => "query failed";
+    QUERY_FAILS "caches.query-fails" "{0}'s query times out: the database had no free connection." => "query failed";
     MISTAKES_ERROR "caches.mistakes-error" "{0} mistakes the database's error for an invalid value, so it asks the cache to delete the key.";
     // The monitors report these events, because no node can observe them.
-    STALE_READ "caches.stale-read" "{0} serves a stale value, {1}, although the change to {2} was acknowledged before this read began." => "stale price served" => "stale value served";
-    STUCK "caches.stuck" "The cache holds {0} and the database holds {1}, but no web server is going to delete the key." => "cache stays stale";
-    EVICTED "caches.evicted" "{0} has deleted the correct value, {1}, because its query failed, so the next reads go to the database again." => "correct price deleted" => "correct value deleted";
+    STALE_READ "caches.stale-read" "{0} serves a stale value, {1}: {2} was acknowledged before the read began." => "stale price served" => "stale value served";
+    STUCK "caches.stuck" "The cache holds {0} instead of {1}, and no delete is coming." => "cache stays stale";
+    EVICTED "caches.evicted" "{0} has deleted the correct value, {1}, because its query failed." => "correct price deleted" => "correct value deleted";
 }
 
 // Property violations and broken assumptions.

@@ -6,7 +6,7 @@ netsplit_sim::story! {
     FOUND "chord.found" "{0} concludes that “{3}” belongs to {1} (requests sent: {2})." => "found";
     FOUND_EARLIER "chord.found-earlier" "An earlier lookup by {0} ends at {1}." => "found";
     NOT_FOUND "chord.not-found" "{0} can't find a route to the key and gives up." => "not found" => "lookup failed";
-    JOINS "chord.joins" "{0} wants to join the ring. It looks for its successor, starting at {1}." => "joins" => "node joins";
+    JOINS "chord.joins" "To join, {0} looks for its successor, starting at {1}." => "joins" => "node joins";
     NEW_SUCCESSOR "chord.new-successor" "{1} is now {0}'s successor." => "new successor";
     SUCCESSOR_GONE "chord.successor-gone"
         "{0} gets no reply from its successor, {1}, so it switches to the next node in its successor list, \
@@ -21,7 +21,7 @@ netsplit_sim::story! {
         "{0} joins the ring with {1} as its only successor, without checking that {1} is \
          alive." => "new successor";
     // Reported by the monitors, since no single node can detect this.
-    RING_WHOLE "chord.ring-whole" "{0} closes the ring: every running member now points to the next one clockwise." => "ring closed";
+    RING_WHOLE "chord.ring-whole" "{0} closes the ring: every running member points to the next." => "ring closed";
 }
 
 // Property violations and broken assumptions.

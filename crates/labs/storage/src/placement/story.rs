@@ -1,15 +1,15 @@
 netsplit_sim::story! {
     all STORY;
     NO_SUCH_KEY "placement.no-such-key" "{0} can't read {1}, because this example has no such key.";
-    TAKES_IN "placement.takes-in" "The {0} adds {1} to the cluster map with weight {2} (epoch {3})." => "map changes" => "map changed";
-    REWEIGHTS "placement.reweights" "The {0} changes {1}'s weight to {2} in the cluster map (epoch {3})." => "map changes" => "map changed";
+    TAKES_IN "placement.takes-in" "The {0} adds {1} with weight {2} in epoch {3}." => "map changes" => "map changed";
+    REWEIGHTS "placement.reweights" "The {0} changes {1}'s weight to {2} in epoch {3}." => "map changes" => "map changed";
     TAKES_OUT "placement.takes-out" "The {0} removes {1} from the cluster map (epoch {2})." => "map changes" => "map changed";
     NEW_DISK "placement.new-disk" "The {0} learns that {1} has a new disk. It starts epoch {2}, in which the nodes resend their keys to the other replicas.";
-    GIVES "placement.gives" "{0} sends the keys that it has yet to hand over: {1} of the {2} that it still holds." => "keys move";
+    GIVES "placement.gives" "{0} is handing over keys: {1} of the {2} it holds." => "keys move";
     HAS "placement.has" "{0} receives {1} from {2}.";
-    ASKS "placement.asks" "{0} asks {1} for {2}, because the cached map places the key there.";
+    ASKS "placement.asks" "{0} asks {1} for {2}, following the cached map.";
     LEARNS "placement.learns" "{0} gets a newer cluster map (epoch {1})." => "new map";
-    TRIES_NEXT "placement.tries-next" "{0} didn't get {3} from {1} and asks {2}, which should have another replica." => "next replica";
+    TRIES_NEXT "placement.tries-next" "{0} didn't get {3} from {1} and tries another replica, {2}." => "next replica";
     ASKS_AGAIN "placement.asks-again" "{0} is still waiting for {2} and asks {1} again." => "no reply";
     GIVES_UP "placement.gives-up" "{0} stops waiting for {1}, so that read has failed." => "no reply";
     READS "placement.reads" "{0} reads {2} from {1}." => "read";
