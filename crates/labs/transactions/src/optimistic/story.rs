@@ -13,27 +13,27 @@ netsplit_sim::story! {
     QUEUES "optimistic.queues" "{0} queues for {1}'s row, which {2} is holding." => "client queues";
     READS "optimistic.reads" "{0} reads that {1} has {2}, which was committed at timestamp {3}.";
     BACKS_OFF "optimistic.backs-off" "{0} can't read {1}'s row yet, because {2} has locked it." => "read blocked";
-    SUSPECTS "optimistic.suspects" "{0} finds an expired lock in {1}'s row, and suspects that {2} has crashed.";
-    LOCKS_PRIMARY "optimistic.locks-primary" "{0} prewrites {2} in {1}'s row with start timestamp {3} and takes the primary lock." => "primary locked";
-    LOCKS_SECONDARY "optimistic.locks-secondary" "{0} prewrites {2} in {1}'s row and takes a secondary lock, which points to {3}'s row." => "secondary locked";
-    NEWER_WRITE "optimistic.newer-write" "{0}'s prewrite fails: a write to {1}'s row committed at timestamp {2}, after this transaction started at timestamp {3}." => "write-write conflict";
+    SUSPECTS "optimistic.suspects" "{0} finds an expired lock and suspects that {2} has crashed.";
+    LOCKS_PRIMARY "optimistic.locks-primary" "{0} takes the primary lock on {1}'s row, prewriting {2} at timestamp {3}." => "primary locked";
+    LOCKS_SECONDARY "optimistic.locks-secondary" "{0} prewrites {1}'s row with a secondary lock that points to {3}'s." => "secondary locked";
+    NEWER_WRITE "optimistic.newer-write" "{0}'s prewrite fails: {1}'s row has changed since start timestamp {3}." => "write-write conflict";
     ALREADY_LOCKED "optimistic.already-locked" "{0}'s prewrite fails, because {2} has already locked {1}'s row." => "write-write conflict";
     VALID "optimistic.valid" "{0} validates its read and finds that {1}'s row is unchanged.";
     INVALID "optimistic.invalid" "{0}'s validation fails: another transaction has locked or changed {1}'s row since it was read." => "validation failed";
-    COMMIT_POINT "optimistic.commit-point" "{0} replaces the primary lock in {1}'s row with a write record at timestamp {2}. This is the commit point." => "commit point";
-    COMMITS_SECONDARY "optimistic.commits-secondary" "{0} replaces the secondary lock in {1}'s row with a write record at timestamp {2}." => "secondary committed";
+    COMMIT_POINT "optimistic.commit-point" "{0}'s primary lock becomes a write record at timestamp {2}: the commit point." => "commit point";
+    COMMITS_SECONDARY "optimistic.commits-secondary" "{0}'s secondary lock becomes a write record at timestamp {2}." => "secondary committed";
     FINDS_COMMIT "optimistic.finds-commit" "{0} checks {1}'s row, which is the primary, and finds that the transaction committed at timestamp {2}.";
-    ROLLS_FORWARD "optimistic.rolls-forward" "{0} rolls {2}'s transaction forward by replacing the lock in {1}'s row with a write record." => "rolled forward";
-    ROLLS_BACK "optimistic.rolls-back" "{0} rolls {2}'s transaction back by erasing the lock and the uncommitted data in {1}'s row." => "rolled back";
+    ROLLS_FORWARD "optimistic.rolls-forward" "{0} rolls {2}'s transaction forward: the lock becomes a write record." => "rolled forward";
+    ROLLS_BACK "optimistic.rolls-back" "{0} rolls {2}'s transaction back, erasing its lock on {1}'s row." => "rolled back";
     UNLOCKS "optimistic.unlocks" "{0} erases its own lock and data in {1}'s row.";
-    LOCK_GONE "optimistic.lock-gone" "{0} can't commit, because its primary lock has been erased by another client." => "primary lock lost";
+    LOCK_GONE "optimistic.lock-gone" "{0} can't commit: another client has erased its primary lock." => "primary lock lost";
     ABORTS "optimistic.aborts" "{0} aborts its transaction and will retry with a new snapshot." => "transaction aborted";
     COMMITTED "optimistic.committed" "{0} learns that the transaction has committed at timestamp {1}." => "commit acknowledged";
     SEES "optimistic.sees" "{0} sees that Bob has {1} and Joe has {2}." => "snapshot read";
     SEES_NAMED "optimistic.sees-named" "{0} sees that {3} has {1} and {4} has {2}." => "snapshot read";
     DECLINES "optimistic.declines" "{0} finds that there isn't enough left, so it writes nothing.";
     OVERDUE "optimistic.overdue" "{0} is still waiting for {1}, and keeps repeating the request." => "no reply";
-    RETRY_COMMITTED "optimistic.retry-committed" "{0} had to abort and start again, and its new attempt has committed at timestamp {1}." => "commit acknowledged";
+    RETRY_COMMITTED "optimistic.retry-committed" "{0} had to retry, but has committed at timestamp {1}." => "commit acknowledged";
 }
 
 // Property violations.
