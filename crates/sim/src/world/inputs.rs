@@ -26,12 +26,12 @@ macro_rules! templates {
 pub(super) use templates;
 
 templates! {
-    CRASHED "world.crashed" "A crash takes down {0}. Anything not saved to disk is lost.";
+    CRASHED "world.crashed" "A crash takes down {0}.";
     RESTARTED "world.restarted" "After the crash, {0} restarts.";
-    SITE_CRASHED "world.crashed" "An outage takes down {1}. Anything not saved to disk is lost.";
+    SITE_CRASHED "world.crashed" "An outage takes down {1}.";
     SITE_RESTARTED "world.restarted" "After the outage, {1} restarts.";
-    PAUSED "world.paused" "A process pause freezes {0}: messages and timers have to wait.";
-    RESUMED "world.resumed" "After the pause, {0} handles the messages and timers that have been waiting.";
+    PAUSED "world.paused" "A process pause freezes {0}.";
+    RESUMED "world.resumed" "After the pause, {0} handles its waiting messages and timers.";
     CUT "world.cut" "A partition separates {0} from {1}.";
     CUT_FIRST_OFF "world.cut" "A partition separates {0} from the rest.";
     CUT_SECOND_OFF "world.cut" "A partition separates {1} from the rest.";
@@ -55,8 +55,8 @@ templates! {
     RESEEDED "world.reseeded" "From now on, random events use a new seed.";
 }
 
-/// If a partition divides more nodes than this, its sentence names only the smaller side.
-const NAMED_MAX: usize = 7;
+/// If both sides of a partition take more names than this, its sentence names only the smaller side.
+const NAMED_MAX: usize = 4;
 const OFFSET_MICROS_MAX: u64 = 3_600_000_000;
 const DRIFT_PPM_MAX: u32 = 500_000;
 
@@ -310,8 +310,11 @@ impl Engine {
         })
     }
 
-    fn cut_template(&self, first: usize, second: usize) -> &'static StoryTemplate {
-        if first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
+    fn cut_template(&self, one: &NodeSet, other: &NodeSet) -> &'static StoryTemplate {
+        let first = one.len();
+        let second = other.len();
+        let are_sites = Site::make_up(&self.sites, one) && Site::make_up(&self.sites, other);
+        if are_sites || first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
             &CUT
         } else if first <= second {
             &CUT_FIRST_OFF
@@ -485,7 +488,7 @@ impl Engine {
         let (template, args) = match sides {
             _ if one_way && is_stream => (&CUT_STREAM, vec![group(&sides[0]), group(&rest)]),
             _ if one_way => (&CUT_ONE_WAY, vec![group(&sides[0]), group(&rest)]),
-            [one, other] => (self.cut_template(one.len(), other.len()), vec![group(one), group(other)]),
+            [one, other] => (self.cut_template(one, other), vec![group(one), group(other)]),
             _ => (&CUT_MANY, vec![Value::List(sides.iter().map(group).collect())]),
         };
         self.narrate_if_changed(true, template, args, trace)

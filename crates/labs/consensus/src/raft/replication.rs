@@ -7,7 +7,7 @@ use super::server::{FollowerProgress, LeaderState, Role, Server};
 use super::snapshot::send_snapshot_if_needed;
 use super::{Context, Log, Timer, story};
 use netsplit_sim::{NodeId, narrate, ran};
-use netsplit_text::{t, tn};
+use netsplit_text::t;
 
 /// The maximum number of entries in one `AppendEntries`.
 pub(super) const BATCH_MAX: usize = 64;
@@ -261,9 +261,11 @@ fn store_entries(append: &AppendEntriesRequest, cx: &mut Context) {
         cx.disk.append(entry.clone());
         stored += 1;
     }
-    if stored > 0 {
-        let last = cx.disk.log.last_index();
-        ran!(cx, "store" => story::STORES, tn!(stored, "one entry", "{n} entries"), append.leader_id, last);
+    let last = cx.disk.log.last_index();
+    match append.entries.last() {
+        Some(entry) if stored == 1 => ran!(cx, "store" => story::STORES, entry.command.to_string(), last),
+        _ if stored > 1 => ran!(cx, "store" => story::STORES_SEVERAL, stored, last),
+        _ => {}
     }
 }
 

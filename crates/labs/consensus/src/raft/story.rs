@@ -2,7 +2,7 @@
 
 netsplit_sim::story! {
     all STORY;
-    STANDS "raft.stands" "{0} times out and starts an election (term {2}).";
+    STANDS "raft.stands" "{0} times out and starts an election.";
     ASKS_FIRST "raft.asks-first" "{0} times out and asks for pre-votes for term {2}.";
     SPLIT "raft.split" "{0}'s election in term {3} fails with only {1} of {2} votes." => "split vote";
     UNREACHED "raft.unreached" "Too few servers have answered {0} in term {3}: it has {1} of {2} votes.";
@@ -28,7 +28,8 @@ netsplit_sim::story! {
     STEPS_BACK "raft.steps-back" "{0} decrements {1}'s nextIndex to {2} and tries again.";
     SKIPS_BACK "raft.skips-back" "{0} moves {1}'s nextIndex back by several entries, to {2}, and tries again.";
     REPAIRED "raft.repaired" "{0}'s log conflicts with {1}'s, so {0} deletes {2}." => "log repaired";
-    STORES "raft.stores" "{0} stores {1}, up to index {3}.";
+    STORES "raft.stores" "{0} stores {1} at index {2}.";
+    STORES_SEVERAL "raft.stores" "{0} stores {1} entries, up to index {2}.";
     COMMITS "raft.commits" "{0} commits up to entry {1}, confirmed by {2} of {3} servers." => "committed";
     NOT_OWN_TERM "raft.not-own-term" "{0} can't commit entry {3} by majority alone: it's from an earlier term, {4}.";
     LEARNS "raft.learns" "{0} learns that all entries up to index {1} are committed.";

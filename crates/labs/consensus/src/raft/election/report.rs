@@ -21,10 +21,10 @@ pub fn timeout(server: &Server, cx: &mut Context) {
             narrate!(cx, how, term + 1);
         }
         Role::PreCandidate { .. } => narrate!(cx, story::ASKS_AGAIN_FIRST, term + 1),
-        Role::Follower | Role::Leader(_) => {
-            let how = if cx.config.prevote { &story::ASKS_FIRST } else { &story::STANDS };
-            narrate!(cx, how, Value::Time(server.timeout), term + 1);
+        Role::Follower | Role::Leader(_) if cx.config.prevote => {
+            narrate!(cx, story::ASKS_FIRST, Value::Time(server.timeout), term + 1);
         }
+        Role::Follower | Role::Leader(_) => narrate!(cx, story::STANDS),
     }
 }
 
