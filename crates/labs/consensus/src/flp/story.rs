@@ -12,7 +12,7 @@ netsplit_sim::story! {
     STARTS_UNIVALENT "flp.starts-univalent" "The initial configuration is already {0}-valent: only {0} can be decided." => "outcome certain" => "univalent";
     STILL_BIVALENT "flp.still-bivalent" "After round {0}, the configuration is still bivalent: either value can win." => "still bivalent";
     WAITS "flp.waits" "{0} has only {1} of the {2} votes that it needs. It can't tell a crash from a delay, so it asks again." => "votes missing";
-    LEFT_BEHIND "flp.left-behind" "The others carry on without {0}, which might be crashed or just slow." => "process left behind";
+    LEFT_BEHIND "flp.left-behind" "The others can't tell whether {0} has crashed, and carry on without it." => "process left behind";
     STARTS_AGAIN "flp.starts-again" "{0} enters a new instance of consensus, which starts from the initial values." => "new instance";
     TWO_VALUES "flp.two-values" "{0} decides {1}, but {2} decides {3}.";
     UNHEARD_OF "flp.unheard-of" "{0} decides {1}, although no process started with it.";

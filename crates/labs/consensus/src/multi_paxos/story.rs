@@ -6,12 +6,12 @@ netsplit_sim::story! {
     PREPARES "multi-paxos.prepares" "{0} tries to lead: it sends prepare #{1} for slot {2} onwards." => "prepare";
     PROMISES "multi-paxos.promises" "{0} promises to accept nothing below #{1} from slot {2} onwards.";
     REFUSES "multi-paxos.refuses" "{0} refuses {2}'s request #{1}: it has already promised #{3}." => "refused";
-    LEADS "multi-paxos.leads" "{0} becomes leader with promises from {2} of {3} servers." => "leader elected";
-    TAKES_OVER "multi-paxos.takes-over" "{0} adopts {1} for slot {2}, because it might already be chosen." => "taken over" => "adopted";
+    LEADS "multi-paxos.leads" "{0} leads with {2} of {3} promises, so commands now need only phase 2." => "leader elected";
+    TAKES_OVER "multi-paxos.takes-over" "{0} adopts {1} for slot {2}: that command might already be chosen." => "taken over" => "adopted";
     FILLS "multi-paxos.fills" "{0} fills slot {1} with a no-op, so later commands can run." => "gap filled";
     PROPOSES "multi-paxos.proposes" "{0} proposes {1} for slot {2}." => "proposed";
     CHOSEN "multi-paxos.chosen" "{1} is chosen for slot {0}: at least {2} of {3} servers accepted it." => "committed";
-    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} learns slot {2}'s command, but is still missing slot {3}'s." => "out of order";
+    HAS_TO_WAIT "multi-paxos.has-to-wait" "{0} can't execute slot {2} yet: it's still missing slot {3}." => "out of order";
     LACKS "multi-paxos.lacks" "{0} asks {2} what was chosen from slot {1} onwards.";
     GIVES_UP "multi-paxos.gives-up" "{0} gives up #{1}: it has heard of a higher number, #{2}.";
     STEPS_DOWN "multi-paxos.steps-down" "{0} steps down as leader: #{2} is higher than its own #{1}." => "leader steps down";

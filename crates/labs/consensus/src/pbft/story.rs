@@ -25,10 +25,10 @@ netsplit_sim::story! {
     STABLE "pbft.stable" "{0} has {2} matching CHECKPOINTs, so checkpoint {1} is stable." => "checkpoint stable" => "stable checkpoint";
     TAKES_OVER "pbft.takes-over" "{0} has fallen behind, so it gets the state at checkpoint {2} from {1}. A quorum has signed the state's digest." => "state taken over" => "state transfer";
     TOLD "pbft.told" "{0} is told to time out, so it starts a view change to view {1}.";
-    IMPATIENT "pbft.impatient" "{0} times out waiting for {2} and calls for view {3}." => "primary suspected";
+    IMPATIENT "pbft.impatient" "{0} times out waiting for {2} and starts changing to view {3}." => "primary suspected";
     NO_NEW_VIEW "pbft.no-new-view" "{0} times out waiting for view {2} and moves to view {3}." => "primary suspected";
-    JOINS "pbft.joins" "{0} moves to view {1}: {2} replicas want a change, and not all are faulty.";
-    BEGINS_VIEW "pbft.begins-view" "{0} sends a NEW-VIEW for view {1}, proposing {3} of the requests again.";
+    JOINS "pbft.joins" "{0} moves to view {1}: {2} replicas want a change, so an honest one does.";
+    BEGINS_VIEW "pbft.begins-view" "{0} sends a NEW-VIEW for view {1}. Requests to propose again: {3}.";
     BEGINS_SILENTLY "pbft.begins-silently" "{0} has enough VIEW-CHANGEs for view {1}, but sends no NEW-VIEW.";
     VIEW_BEGUN "pbft.view-begun" "View {0} has begun, with {1} as the new primary." => "view changed";
     ENTERS "pbft.enters" "{0} checks the proofs in {2}'s NEW-VIEW and enters view {1}.";

@@ -6,7 +6,7 @@ netsplit_sim::story! {
     KEEPS "proof-of-work.keeps" "{0} finds block {1} but keeps it secret." => "kept secret" => "withheld";
     PUBLISHES "proof-of-work.publishes" "{0} publishes its secret block {1}." => "published";
     PRETENDS "proof-of-work.pretends" "{0} claims to have found block {1}, but it has skipped the work.";
-    FORKS "proof-of-work.forks" "The chain forks: {0} and {1} have both found a block {2}." => "fork";
+    FORKS "proof-of-work.forks" "The chain forks: {0} and {1} both found a block at height {2}." => "fork";
     GIVES_UP "proof-of-work.gives-up" "{0} abandons its branch for a longer chain of {2} blocks: a reorg." => "given up" => "abandoned";
     MISSES "proof-of-work.misses" "{0} asks {2} for a missing ancestor of block {1}.";
     ASKS_FOR_TIPS "proof-of-work.asks-for-tips" "{0} restarts at block {1} and asks the other nodes for any blocks that it has missed.";
@@ -18,7 +18,7 @@ netsplit_sim::story! {
     IS_UNPAID "proof-of-work.is-unpaid" "The {0} has delivered, but {1}'s payment has left the longest chain." => "payment gone";
     ALTERS "proof-of-work.alters" "{0} rewrites block {1}. No later block links to its new hash, {3}." => "altered";
     HAS_NO_SUCH_BLOCK "proof-of-work.has-no-such-block" "{0} has no block {1}.";
-    RESTORED "proof-of-work.restored" "{0} can't catch up, and loses its change to the others' {1}-block chain." => "alteration undone" => "change lost";
+    RESTORED "proof-of-work.restored" "{0} adopts the others' chain of {1} blocks, so its change is lost." => "alteration undone" => "change lost";
     RETARGETS "proof-of-work.retargets" "The difficulty changes from {0} to {1} hashes per block, on average." => "difficulty changed";
     WORKS_ON_NOTHING "proof-of-work.works-on-nothing" "{0} accepts the chain up to block {1}, although it contains a block without valid proof of work.";
     IS_BEHIND "proof-of-work.is-behind" "{0} stays at block {1}, although it knows of a valid chain with more work.";

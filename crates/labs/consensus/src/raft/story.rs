@@ -8,20 +8,20 @@ netsplit_sim::story! {
     UNREACHED "raft.unreached" "Too few servers have answered {0} in term {3}: it has {1} of {2} votes.";
     STANDS_AGAIN "raft.stands-again" "{0} starts a new election, for term {1}.";
     ASKS_AGAIN_FIRST "raft.asks-again-first" "{0} asks for pre-votes for term {1}.";
-    TOLD "raft.told" "{0} is told to time out, and tries to win term {1}.";
+    TOLD "raft.told" "{0} is told to time out, and seeks election for term {1}.";
     VOTES "raft.votes" "{0} votes for {1} in term {2}.";
     REFUSES_TERM "raft.refuses-term" "{0} doesn't vote for {1}: {1} is a candidate for term {2}, but {0} is already in term {3}.";
-    REFUSES_VOTED "raft.refuses-voted" "{0} doesn't vote for {1}: it has already voted for {3}.";
+    REFUSES_VOTED "raft.refuses-voted" "{0} refuses {1}: it has already voted for {3} in this term.";
     REFUSES_LOG "raft.refuses-log" "{0} doesn't vote for {1}, whose log (term {4}, index {5}) is less up to date.";
     WOULD_VOTE "raft.would-vote" "{0} would vote for {1} in term {2}.";
     WOULD_NOT "raft.would-not" "{0} wouldn't vote for {1}: a leader was active less than {2} ago.";
-    WOULD_NOT_LOG "raft.would-not-log" "{0} wouldn't vote for {1}: either term {2} or {1}'s log is outdated.";
+    WOULD_NOT_LOG "raft.would-not-log" "{0} wouldn't vote for {1} in term {2}: {1}'s term or log is behind.";
     ELECTED "raft.elected" "{0} is elected leader of term {1} with {2} of {3} votes." => "leader elected";
     FOLLOWS "raft.follows" "{0} follows {1}, the leader of term {2}.";
-    STEPS_DOWN "raft.steps-down" "{0} learns of term {1} and steps down as term {3}'s leader." => "leader steps down";
+    STEPS_DOWN "raft.steps-down" "{0}, the leader of term {3}, learns of term {1} and steps down." => "leader steps down";
     GIVES_UP "raft.gives-up" "{0} learns of term {1} from {2} and becomes a follower.";
     CUT_OFF "raft.cut-off" "{0} can't commit anything: no majority has answered for {1}.";
-    LOST_QUORUM "raft.lost-quorum" "{0} can't reach a majority and steps down as term {2}'s leader." => "leader steps down";
+    LOST_QUORUM "raft.lost-quorum" "{0}, the leader of term {2}, can't reach a majority and steps down." => "leader steps down";
     APPENDS "raft.appends" "{0} appends {1} to its log, at index {2} in term {3}.";
     REFUSES_STALE "raft.refuses-stale" "{0} is already in term {3}, so it rejects {1}'s stale request.";
     REFUSES_GAP "raft.refuses-gap" "{0} rejects {1}'s request: it lacks entry {2} from term {3}.";
@@ -30,7 +30,7 @@ netsplit_sim::story! {
     REPAIRED "raft.repaired" "{0}'s log conflicts with {1}'s, so {0} deletes {2}." => "log repaired";
     STORES "raft.stores" "{0} stores {1} at index {2}.";
     STORES_SEVERAL "raft.stores" "{0} stores {1} entries, up to index {2}.";
-    COMMITS "raft.commits" "{0} commits up to entry {1}, confirmed by {2} of {3} servers." => "committed";
+    COMMITS "raft.commits" "{0} commits up to entry {1}: {2} of {3} servers have confirmed it." => "committed";
     NOT_OWN_TERM "raft.not-own-term" "{0} can't commit entry {3} by majority alone: it's from an earlier term, {4}.";
     LEARNS "raft.learns" "{0} learns that all entries up to index {1} are committed.";
     REFUSES_WRITE "raft.refuses-write" "{0} isn't the leader, so it refuses {1}.";
@@ -43,7 +43,7 @@ netsplit_sim::story! {
     CHANGE_DROPPED "raft.change-dropped" "{0} is no longer the leader, so it aborts the change of members to {1}." => "change aborted";
     CHANGE_IN_DOUBT "raft.change-in-doubt" "{0} hasn't committed the change of members to {1}. Whether it takes effect depends on the next leader.";
     MEMBERS_CHANGED "raft.members-changed" "{0} has committed the new configuration: the members are now {1}." => "members changed";
-    LEAVES "raft.leaves" "{0} has committed its own removal and steps down in term {1}." => "leader leaves";
+    LEAVES "raft.leaves" "{0}, the leader of term {1}, commits its own removal and steps down." => "leader leaves";
     TOO_RISKY "raft.too-risky" "{0} refuses the membership change: it can reach only {1} of the {2} members, so the change would put the quorum at risk.";
     LEARNER_BEHIND "raft.learner-behind" "{0} refuses to promote {1}, because that learner hasn't caught up yet.";
     FORWARDS "raft.forwards" "{0} forwards {1} to {2}, the leader.";
@@ -69,7 +69,7 @@ netsplit_sim::story! {
     READS_UNDER_LEASE "raft.reads-under-lease" "{0} answers {1} immediately: its lease is valid for another {2}.";
     READS_LOCALLY "raft.reads-locally" "{0} answers {1} from its own data, without checking that it's still the leader.";
     READS_SERIALIZABLY "raft.reads-serializably" "{0} answers {1} from its own data, without asking the leader. This is a serializable read, so it can be stale.";
-    BOTH_LEAD "raft.both-lead" "{0} (term {1}) and {2} (term {3}) both believe that they lead." => "two leaders at once" => "two leaders";
+    BOTH_LEAD "raft.both-lead" "{0} (term {1}) and {2} (term {3}) both believe they are the leader." => "two leaders at once" => "two leaders";
 }
 
 // Descriptions of property violations and broken assumptions.

@@ -13,7 +13,7 @@ netsplit_sim::story! {
     TAKES_OVER "zab.takes-over" "{0} catches up: it copies {2} from {1}'s history.";
     GIVES_UP "zab.gives-up" "To match {1}'s history, {0} discards {2} from its own." => "given up" => "abandoned";
     LEADS "zab.leads" "{0} leads epoch {1}: {2} of {3} servers have acknowledged its history." => "leader elected";
-    IS_ALONE "zab.is-alone" "{0} steps down: its side has only {1} of {2} servers." => "leader steps down";
+    IS_ALONE "zab.is-alone" "{0} steps down: it reaches only {1} of {2} servers, counting itself." => "leader steps down";
     FORWARDS "zab.forwards" "{0} forwards {1} to {2}, the leader.";
     NOT_READY "zab.not-ready" "{0} turns {1} away, because the request arrived while it was still joining the new epoch.";
     READS "zab.reads" "{0} answers {1} from its own data, which might be stale.";

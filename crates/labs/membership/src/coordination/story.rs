@@ -33,7 +33,7 @@ netsplit_sim::story! {
         "{0} reads a reply that grants it the lock, and starts working. But the reply is out of date: {0}'s session has expired." => "late grant";
     LATE_GRANT_TAKEN "coordination.late-grant-taken"
         "{0} reads a reply that grants it the lock, and starts working. But {0}'s session has expired, and the lock has gone to {1}." => "two clients believe they hold the lock";
-    TWO_BELIEVE "coordination.two-believe" "{0} holds the lock, but {1}, whose session has expired, still believes it does." => "two clients believe they hold the lock";
+    TWO_BELIEVE "coordination.two-believe" "{0} holds the lock, but {1}, unaware that its session expired, claims it too." => "two clients believe they hold the lock";
 }
 
 // Violations of properties.

@@ -10,7 +10,7 @@ netsplit_sim::story! {
     BUSY_PRINTING "mutex.busy-printing" "{0} is already printing, so it doesn't make a new request.";
     DELEGATES "mutex.delegates" "{0} sends {1} a document to print.";
     GRANTS "mutex.grants" "As far as {0} knows, the printer is free, so it grants {1}'s request.";
-    QUEUES_BEHIND "mutex.queues-behind" "{0} queues {1}'s request: it's still waiting for {2}'s release." => "request queued";
+    QUEUES_BEHIND "mutex.queues-behind" "{0} queues {1}'s request: {2}'s release of the printer hasn't arrived." => "request queued";
     ACKNOWLEDGES "mutex.acknowledges" "{0} puts {1}'s request in its queue and acknowledges it.";
     REPLIES "mutex.replies" "{0} doesn't need the printer, so it replies to {1} immediately.";
     GIVES_WAY "mutex.gives-way" "{0} replies to {1}: its own request {2} doesn't precede {3}.";
@@ -28,7 +28,7 @@ netsplit_sim::story! {
         "{0} is first in its own queue and has a message with a later timestamp from every other process, so \
          it enters the critical section." => "entered";
     ENTERS_WITH_REPLIES "mutex.enters-with-replies" "{0} has all the replies and enters the critical section." => "entered";
-    ENTERS_WITH_VOTES "mutex.enters-with-votes" "{0} has all its voting set's votes and enters the critical section." => "entered";
+    ENTERS_WITH_VOTES "mutex.enters-with-votes" "With votes from its whole voting set, {0} enters the critical section." => "entered";
     LEAVES "mutex.leaves" "{0} has finished printing and leaves the critical section.";
     FORGETS "mutex.forgets" "{0} restarts with its Lamport clock at 0 and has forgotten every request." => "requests forgotten";
     // The monitors report these events, because no process can observe them.

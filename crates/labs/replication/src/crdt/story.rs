@@ -25,7 +25,7 @@ netsplit_sim::story! {
     MERGES "crdt.merges" "The {0} merges the {1}'s state: each had changes the other lacked." => "merged";
     FULL "crdt.full" "The {0} rejects {1}: that would take its guest count over the limit of {2}." => "guest rejected";
     TOO_FEW "crdt.too-few" "The {0} rejects {1}: that would take its guest count below zero.";
-    SHARE_USED "crdt.share-used" "The {0} rejects {1}: its share is only {2} of {3} seats." => "guest rejected";
+    SHARE_USED "crdt.share-used" "The {0} rejects {1}, which would exceed its own share: {2} of {3} seats." => "guest rejected";
 }
 
 // Explanations of violated properties.

@@ -26,7 +26,7 @@ netsplit_sim::story! {
     WONT_ELECT "isr.wont-elect" "{0} can't elect {1}: it's already the leader, it's down, or it isn't in the ISR.";
     LEADS "isr.leads" "{0} becomes the leader of epoch {1}, with log end offset {2}.";
     FOLLOWS "isr.follows" "{0} follows {1}, the leader of epoch {2}.";
-    TRUNCATES "isr.truncates" "{0} truncates its log at offset {1}: {2} doesn't have those records." => "log truncated";
+    TRUNCATES "isr.truncates" "{0} truncates its log at offset {1}: {2} lacks the records from there on." => "log truncated";
     TRUNCATES_TO_WATERMARK "isr.truncates-to-watermark" "{0} truncates to its high watermark, {1}, which can delete committed records." => "log truncated";
     FENCES_FETCH "isr.fences-fetch" "{0} fences {1}'s fetch request: it's from epoch {2}, but epoch {3} has begun." => "fenced";
     FENCES_LEADER "isr.fences-leader" "{0} fences {1}, the leader of epoch {2}: epoch {3} has begun." => "fenced";

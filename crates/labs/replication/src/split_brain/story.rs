@@ -12,7 +12,7 @@ netsplit_sim::story! {
     OUTBID "split.outbid" "{0} refuses {2}: it has already granted token {1} or a higher one.";
     NO_MAJORITY "split.no-majority" "{0} gets no lease: only {1} of {2} replicas agreed in time." => "no majority";
     TURNED_DOWN "split.turned-down" "{0} doesn't get the lease: {1} of {2} replicas refused.";
-    ACQUIRES "split.acquires" "{0} wins the lease and leads for {4} with token {1}." => "leader";
+    ACQUIRES "split.acquires" "{0} leads for {4} with token {1}, granted by {2} of {3} replicas." => "leader";
     EXPIRES "split.expires" "{0}'s lease with token {1} has expired.";
     EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease (token {1}) expires during an update, but {0} carries on." => "lease over at work" => "expired mid-update";
     RELEASES "split.releases" "{0} steps down and releases its lease (token {1}) early." => "lease given back" => "lease released";
@@ -20,7 +20,7 @@ netsplit_sim::story! {
     WRITES "split.writes" "Having read {1}, {0} now writes {2} with token {3}.";
     WRITES_LATE "split.writes-late" "{0} writes {2} with token {3}, without noticing that its lease has expired." => "late write";
     GIVES_UP "split.gives-up" "{0} has had no reply, and its lease will expire too soon for another try, so it gives up on this update.";
-    DONE "split.done" "The {0} accepts {1}'s write with token {2}: {3}. Acknowledged updates total {4}." => "deposit" => "write accepted";
+    DONE "split.done" "The {0} accepts {1}'s write with token {2} and holds {3}. Acknowledged updates total {4}." => "deposit" => "write accepted";
     REJECTS "split.rejects" "The {0} keeps {3} and rejects {1}: it has seen a newer token." => "rejected";
     REJECTS_SECOND "split.rejects-second" "The {0} keeps {3} and rejects {1}: another worker has already used token {2}." => "rejected";
     KEEPS_OUT "split.keeps-out" "The {0} ignores {1}, which is fenced off, and still holds {3}." => "kept out" => "fenced off";

@@ -7,7 +7,7 @@ netsplit_sim::story! {
     REFUSES "balancing.refuses" "The {0} refuses a request from {1}: no server is in rotation." => "refused";
     TAKES_OUT "balancing.takes-out" "The {0} marks {1} as unhealthy after a timeout or a broken connection." => "taken out" => "marked unhealthy";
     TAKES_BACK "balancing.takes-back" "The {0} marks {1} as healthy again: it answered a health check." => "back in use";
-    ALL_STAY "balancing.all-stay" "With only {1} of {2} servers healthy, the {0}'s panic mode uses them all." => "all stay" => "panic mode";
+    ALL_STAY "balancing.all-stay" "With only {1} of {2} servers healthy, the {0} uses them all: panic mode." => "all stay" => "panic mode";
     GIVES_AGAIN "balancing.gives-again" "The {0} reassigns {2}'s open requests ({1}), because the connection broke." => "given to others" => "requests reassigned";
     CALLS_RESERVE "balancing.calls-reserve" "With {1} requests open, the {0} starts {2}, a standby server." => "reserve called" => "scaling out";
     HELPS "balancing.helps" "{1} has started, so the {0} now sends it requests too." => "reserve helps" => "server added";

@@ -1,6 +1,6 @@
 netsplit_sim::story! {
     all STORY;
-    PAYS "rpc.pays" "For order {2}, {0} calls pay(40) as if it were local.";
+    PAYS "rpc.pays" "For order {2}, {0} calls pay(40) as if it were a local procedure.";
     WAITS "rpc.waits" "{0} makes one call at a time, so order {1} has to wait until the call for order {2} ends." => "call waits";
     ASKS "rpc.asks" "{0} asks the {1} server how much has been paid so far.";
     TAKES_MONEY "rpc.takes-money" "The {0} server takes {1} for order {4}: {3} in total." => "money taken" => "payment made";
@@ -18,7 +18,7 @@ netsplit_sim::story! {
     TRIES_AGAIN "rpc.tries-again" "{0} tries again, with a new call for the same order.";
     QUEUES "rpc.queues" "The {0} server is busy, so {1}'s call has to wait in its queue.";
     DEADLINE_EXCEEDED "rpc.deadline-exceeded" "{0} gives up: the call's deadline of {1} has passed." => "deadline exceeded";
-    DROPS_EXPIRED "rpc.drops-expired" "The {0} server drops {1}'s call, which expired during {3} in the queue." => "expired call dropped";
+    DROPS_EXPIRED "rpc.drops-expired" "The {0} server drops {1}'s call: its deadline passed while it queued for {3}." => "expired call dropped";
     // Narrated by the monitors, because only an observer of all nodes can detect this.
     PAID_TWICE "rpc.paid-twice" "{0} has now paid {2} times for order {1}." => "paid twice" => "paid again";
 }

@@ -17,7 +17,7 @@ netsplit_sim::story! {
     DROPS "tracing.drops"
         "The {0} drops a trace (spans: {1}), because no span failed and the longest took only \
          {2}." => "trace dropped";
-    ADDS_LATE "tracing.adds-late" "The {0} adds a span that arrived after the root span, making {2}." => "late span";
+    ADDS_LATE "tracing.adds-late" "A span arrives after the root span, so the {0}'s trace grows to {2} spans." => "late span";
     BOTTLENECK "tracing.bottleneck"
         "The {0} service itself spent an unusually long {1} on order {2}." => "bottleneck";
     // Reported by the monitors, since no single node can detect this.

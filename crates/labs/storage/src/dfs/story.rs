@@ -16,7 +16,7 @@ netsplit_sim::story! {
     WAITS "dfs.waits" "The {0} can't replace the primary yet: {1} still holds chunk {2}'s lease." => "waiting for the lease";
     NOT_EVERYWHERE "dfs.not-everywhere" "{0} reports that appending “{1}” failed: {2} didn't confirm it." => "not everywhere" => "append failed";
     SILENT "dfs.silent" "{1} has missed three heartbeats, so the {0} declares it dead." => "silent" => "declared dead";
-    COPIES "dfs.copies" "Chunk {1} has too few replicas, so the {0} adds {2}." => "copied anew" => "re-replication";
+    COPIES "dfs.copies" "The {0} has chunk {1} copied to {2}: too few replicas are left." => "copied anew" => "re-replication";
     NEW_VERSION "dfs.new-version" "The {0} raises the version number of chunk {1} to {2}.";
     HAS_A_COPY "dfs.has-a-copy" "{0} now has a replica of chunk {1}." => "copied" => "replicated";
     STALE "dfs.stale" "The {0} tells {1} to delete its stale replica of chunk {2}." => "old copy" => "stale replica";

@@ -4,14 +4,14 @@ netsplit_sim::story! {
     LEAVES "shards.leaves" "{0} leaves. To rebalance the remaining groups, configuration {1} moves {2} of the {3} shards." => "group leaves";
     MOVES "shards.moves" "Configuration {0} moves shard {1} from {2} to {3}." => "shard reassigned";
     SPLITS "shards.splits" "Configuration {0} splits a shard into {1} and {2}. Both parts stay with the same group." => "shard split";
-    SPLITS_HOT "shards.splits-hot" "Configuration {0} splits the hot shard and moves {2} to {3}." => "shard split";
+    SPLITS_HOT "shards.splits-hot" "Configuration {0} splits the hot shard and moves keys {2} to {3}." => "shard split";
     SETTLED "shards.settled" "Every group has finished its hand-overs for configuration {0}.";
     ALREADY_MEMBER "shards.already-member" "{0} has already joined, so nothing changes.";
     NO_MEMBER "shards.no-member" "{0} can't leave, because it hasn't joined.";
     LAST_MEMBER "shards.last-member" "{0} can't leave, because no other group could take its shards.";
     ALREADY_OWNER "shards.already-owner" "{0} already owns shard {1}. Choose another group or another key.";
     CANNOT_SPLIT "shards.cannot-split" "No new shard can start at key {0}: either a shard already starts there, or the limit of 16 shards has been reached.";
-    FREEZES "shards.freezes" "{0} stops serving shard {1} and sends it to {2}." => "shard frozen";
+    FREEZES "shards.freezes" "{0} freezes shard {1}, serving none of its keys, and sends it to {2}." => "shard frozen";
     COPIES "shards.copies" "{0} copies shard {1} to {2}, but keeps serving it." => "shard copied";
     RESENDS "shards.resends" "{0} has no acknowledgement, so it resends shard {1} to {2}." => "shard resent";
     INSTALLS "shards.installs" "{0} installs shard {1} from {2} and starts serving it." => "shard installed";

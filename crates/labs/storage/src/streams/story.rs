@@ -9,7 +9,7 @@ netsplit_sim::story! {
     LOG_FULL "streams.log-full" "{0} has no room for more events. Start a new run.";
     ADDS "streams.adds" "{0}'s event from {1} adds {2} to the {3} window, making {4}.";
     WAITS "streams.waits" "{0}'s watermark stays at {3}, because the other input is behind {1}.";
-    FIRES "streams.fires" "The watermark reaches {0}, so window {1} fires and emits {2}." => "window fires";
+    FIRES "streams.fires" "The watermark reaches {0}, so window {1} fires with a sum of {2}." => "window fires";
     LATE "streams.late" "{0}'s late event from {1} corrects its window's sum to {3}." => "late event";
     DROPS "streams.drops" "The operator drops {0}'s value {2}: its window has already fired." => "late event dropped";
     INJECTS "streams.injects" "{0} saves offset {1} and puts barrier {2} into the stream." => "barrier injected";

@@ -1,6 +1,6 @@
 netsplit_sim::story! {
     all STORY;
-    SHARES "swarm.shares" "The {0} replaces the old file and shares new pieces, {1} in all." => "another file" => "new torrent";
+    SHARES "swarm.shares" "The {0} shares a new file, cut into pieces: {1} in all." => "another file" => "new torrent";
     HAS_PIECE "swarm.has-piece" "{0} gets piece {1} from {2} and announces it to the others." => "piece";
     HAS_ALL "swarm.has-all" "{0} now has the whole file." => "has it all" => "complete";
     THROWS_AWAY "swarm.throws-away" "{0} discards piece {1} and bans {2}: the hash is wrong." => "thrown away" => "piece discarded";

@@ -19,7 +19,7 @@ netsplit_sim::story! {
     RESENDS "broadcast.resends" "{0} hasn't received an acknowledgement from {1} and resends the message.";
     STARTS_RESENDING "broadcast.starts-resending" "{0} will keep resending until it gets an acknowledgement from {1}." => "acknowledgement overdue";
     REACHES_AGAIN "broadcast.reaches-again" "{0}'s messages are getting through to {1} again." => "link recovered";
-    NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, reversing {3}'s order." => "out of FIFO order";
+    NOT_FIFO "broadcast.not-fifo" "{0} delivers {1} before {2}, although {3} broadcast {2} first." => "out of FIFO order";
     NOT_CAUSAL "broadcast.not-causal" "{0} delivers {3}'s {1} before {2}, which causally precedes it." => "effect before cause";
     NOT_TOTAL "broadcast.not-total" "{0} has delivered {2} before {3}, and {1} the other way round." => "orders differ";
 }

@@ -7,9 +7,9 @@ netsplit_sim::story! {
     ASKS_AGAIN "clock-sync.asks-again" "{0} has had no reply, so it asks again." => "correction missed";
     NOT_CORRECTED "clock-sync.not-corrected" "{0} has had no correction from the master, so its clock is left to drift." => "correction missed";
     SETS_FORWARD "clock-sync.sets-forward" "{0} sets its clock forward by {1}." => "clock set";
-    RUNS_SLOWER "clock-sync.runs-slower" "{0} estimates that its clock is {1} ahead, and slows it down." => "runs slower" => "slewing";
+    RUNS_SLOWER "clock-sync.runs-slower" "{0} estimates that its clock is {1} ahead, and slews it: it runs slower." => "runs slower" => "slewing";
     SETS_BACK "clock-sync.sets-back" "{0} steps its clock back by {1}." => "stepped back";
-    RUNS_FASTER "clock-sync.runs-faster" "{0} estimates that its clock is {1} behind, and slews it: the clock runs faster until it has caught up.";
+    RUNS_FASTER "clock-sync.runs-faster" "{0} estimates that its clock is {1} behind, and slews it: it runs faster.";
     IS_RIGHT "clock-sync.is-right" "{0}'s clock needs no correction.";
     NOBODY_AGREES "clock-sync.nobody-agrees" "{0} finds no time that a majority agrees on, so it leaves its clock alone." => "no majority";
     LEAVES_ITSELF_OUT "clock-sync.leaves-itself-out" "{0} leaves its own clock out of the average, because it disagrees with the majority." => "left out";

@@ -11,13 +11,13 @@ netsplit_sim::story! {
     SENDS "clocks.sends" "Event {0}: {1} sends {2} a message with timestamp {3}.";
     RECEIVES "clocks.receives" "Event {0}: {1} receives timestamp {3} and sets its clock to {4}.";
     PUTS "clocks.puts" "Event {0}: {2} adds {1}, so its cart holds {3}.";
-    TAKES "clocks.takes" "Event {0}: a client removes {1} from {2}'s cart. The cart is now: {3}.";
+    TAKES "clocks.takes" "Event {0}: {2} removes {1}, so its cart holds {3}.";
     PUTS_MERGING "clocks.puts-merging" "Event {0}: {2} adds {1} and merges {3} siblings into one: {4}." => "siblings merged";
-    TAKES_MERGING "clocks.takes-merging" "Event {0}: a client removes {1} from {2}'s cart. That merges the {3} siblings into one version: {4}." => "siblings merged";
+    TAKES_MERGING "clocks.takes-merging" "Event {0}: {2} removes {1} and merges {3} siblings into one: {4}." => "siblings merged";
     NEW_CART "clocks.new-cart" "{0} adopts a newer version of the cart: {1}.";
     SIBLINGS "clocks.siblings" "{0} keeps the cart's concurrent versions as siblings: {1}." => "siblings";
     ORDERED_YET_CONCURRENT "clocks.ordered-yet-concurrent" "{0} and {2} are concurrent, despite their Lamport timestamps {1} and {3}." => "ordered, yet concurrent";
-    AHEAD_OF_PHYSICAL "clocks.ahead-of-physical" "{0}'s physical clock lags, so its hybrid clock stays at {2} and counts." => "ahead of physical time";
+    AHEAD_OF_PHYSICAL "clocks.ahead-of-physical" "{0}'s physical clock lags, so its hybrid clock keeps {2} and uses its counter." => "ahead of physical time";
 }
 
 // Property violations.

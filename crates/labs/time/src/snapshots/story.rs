@@ -11,10 +11,10 @@ netsplit_sim::story! {
     STARTS "snapshots.starts" "{0} starts a snapshot by recording its balance of {1}." => "snapshot started";
     STILL_RECORDING "snapshots.still-recording" "{0} doesn't start another snapshot, because it's still waiting for a marker." => "marker overdue";
     SKIPS "snapshots.skips" "{0} skips its periodic snapshot, because it's still waiting for a marker." => "marker overdue";
-    FIRST_MARKER "snapshots.first-marker" "{0} gets its first marker, from {1}, and records its balance: {2}." => "first marker";
+    FIRST_MARKER "snapshots.first-marker" "On its first marker, {0} records {2} and an empty channel from {1}." => "first marker";
     CATCHES "snapshots.catches" "{0} records {2} as in transit: it arrived before {1}'s marker." => "payment in transit" => "amount in transit";
     CLOSES_EMPTY "snapshots.closes-empty" "{0} gets a marker from {1} and records that channel as empty.";
-    CLOSES "snapshots.closes" "{0} gets {1}'s marker and has recorded {2} on that channel.";
+    CLOSES "snapshots.closes" "{0} gets {1}'s marker and stops recording that channel, which contains {2}.";
     COMPLETE "snapshots.complete" "The finished snapshot totals {2}, including {1} in the channels." => "snapshot complete";
     MARKER_LOST "snapshots.marker-lost" "Snapshot {0} has lost a marker, so it can never finish." => "snapshot stuck";
     JOINS_STUCK "snapshots.joins-stuck" "{0} joins snapshot {1}, which has lost a marker and can never finish." => "snapshot stuck";
@@ -22,7 +22,7 @@ netsplit_sim::story! {
     RECORDS "snapshots.records" "For cut {2}, {0} records that it has {1}.";
     CONSISTENT "snapshots.consistent" "The cut is consistent: no message crosses it, and the recorded amounts add up to {0}." => "consistent cut with nothing in transit";
     CONSISTENT_IN_TRANSIT "snapshots.consistent-in-transit" "The cut is consistent: {0} is recorded, and {1} is in transit." => "consistent cut with money in transit" => "consistent cut with messages in transit";
-    INCONSISTENT "snapshots.inconsistent" "The cut is inconsistent: {1} received {2} before it, but {0} sent that afterwards." => "inconsistent cut";
+    INCONSISTENT "snapshots.inconsistent" "The cut is inconsistent: {1} received {2} before it, but {0} sent the money afterwards." => "inconsistent cut";
 }
 
 // Property violations.

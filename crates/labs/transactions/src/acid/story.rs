@@ -27,7 +27,7 @@ netsplit_sim::story! {
     PHANTOM_RELIED "acid.phantom-relied" "{0} missed {1}'s write to {2}, and {1} missed one of {0}'s writes. At least one of the two writes inserted a new row: a phantom." => "phantom";
     READ_SKEW "acid.read-skew" "{0} sees {1}'s change to {2} but missed its other change: read skew." => "read skew";
     WRITE_SKEW "acid.write-skew" "{0} and {1} each read a row, such as {2}, without seeing the other's write: write skew." => "write skew";
-    READ_ONLY_ANOMALY "acid.read-only-anomaly" "No serial order explains what {0} read ({1}): a read-only anomaly." => "read-only anomaly";
+    READ_ONLY_ANOMALY "acid.read-only-anomaly" "No serial order explains what {0} read: a read-only anomaly (cycle: {1})." => "read-only anomaly";
     LONG_CYCLE "acid.long-cycle" "{0} completes a cycle of dependencies, so no serial order explains the outcome: {1}." => "serialization anomaly";
     LOCKS "acid.locks" "{1} reads {2} and locks it exclusively (SELECT … FOR UPDATE)." => "locked for update";
     STALE_SNAPSHOT "acid.stale-snapshot" "{0} rolls back {1}: {3} has changed {2} since {1}'s snapshot." => "too late" => "write conflict";

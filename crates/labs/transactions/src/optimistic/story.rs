@@ -15,7 +15,7 @@ netsplit_sim::story! {
     BACKS_OFF "optimistic.backs-off" "{0} can't read {1}'s row yet, because {2} has locked it." => "read blocked";
     SUSPECTS "optimistic.suspects" "{0} finds an expired lock and suspects that {2} has crashed.";
     LOCKS_PRIMARY "optimistic.locks-primary" "{0} takes the primary lock on {1}'s row, prewriting {2} at timestamp {3}." => "primary locked";
-    LOCKS_SECONDARY "optimistic.locks-secondary" "{0} prewrites {1}'s row with a secondary lock that points to {3}'s." => "secondary locked";
+    LOCKS_SECONDARY "optimistic.locks-secondary" "{0} prewrites {1}'s row; its secondary lock points to {3}'s row." => "secondary locked";
     NEWER_WRITE "optimistic.newer-write" "{0}'s prewrite fails: {1}'s row has changed since start timestamp {3}." => "write-write conflict";
     ALREADY_LOCKED "optimistic.already-locked" "{0}'s prewrite fails, because {2} has already locked {1}'s row." => "write-write conflict";
     VALID "optimistic.valid" "{0} validates its read and finds that {1}'s row is unchanged.";

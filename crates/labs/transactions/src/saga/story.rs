@@ -27,7 +27,7 @@ netsplit_sim::story! {
     STUCK "saga.stuck" "The {0} service can't undo {1}'s step yet: the money or lamp is gone." => "can't be undone" => "compensation fails";
     IRREVERSIBLE "saga.irreversible" "The {0} service can't recall {1}'s parcel: this step has no compensating transaction." => "can't be undone" => "compensation fails";
     PAST_PIVOT "saga.past-pivot" "The {0} service can't abort {1}: the silent {2} service might have sent the parcel." => "point of no return";
-    ABORTS "saga.aborts" "The {2} service has refused, so the {0} service aborts saga {1}." => "saga aborts" => "saga aborted";
+    ABORTS "saga.aborts" "The {0} service aborts {1}, compensating any earlier steps: the {2} service refused." => "saga aborts" => "saga aborted";
     GIVES_UP "saga.gives-up" "The {2} service hasn't replied, so the {0} service aborts {1}." => "saga aborts" => "saga aborted";
     GOES_ON "saga.goes-on" "The {0} service finds {1} unfinished in its log and resumes it." => "went on" => "resumed";
     GOES_BACK "saga.goes-back" "The {0} service finds {1} unfinished in its log and aborts it: backward recovery." => "saga aborts" => "saga aborted";
