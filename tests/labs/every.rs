@@ -20,12 +20,17 @@ macro_rules! common_tests {
             quick the_lab_shows_a_non_routine_message_within_three_seconds if all_files,
             quick the_lab_opens_on_its_subject if subject,
             quick a_lab_does_not_pause_at_the_end_of_its_opening_scene,
-            shipping every_scene_reaches_its_key_moment_within_ten_seconds,
+            shipping every_scene_reaches_its_key_moment_in_time,
             shipping every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
             quick every_challenge_pauses_for_the_reader_and_can_be_won_from_there,
             quick undo_restores_the_previous_frame,
             slow trials_depend_on_nothing_but_their_number,
             quick fault_models_target_only_roles_that_exist,
+        }
+        tests_from! { watching, $id:
+            shipping sentences_stay_true_until_they_have_been_read,
+            shipping the_opening_tells_each_milestone_when_it_first_occurs,
+            shipping the_subject_is_marked_and_no_label_flickers,
         }
         tests_from! { stage, $id:
             quick the_layout_does_not_shift_during_a_scene,

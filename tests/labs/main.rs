@@ -49,6 +49,7 @@ mod text;
 mod verdicts;
 mod vocabulary;
 mod waiting;
+mod watching;
 
 /// A module for each lab, with the tests from `every.rs`.
 mod folders {

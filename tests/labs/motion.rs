@@ -1,7 +1,8 @@
 //! Tests that the labels of messages move calmly from one frame to the next.
 
-use crate::stage::{SIZES, draw, layout};
-use netsplit_draw::stage::content::look::Highlights;
+use crate::stage::{SIZES, layout};
+use crate::watching::next_frame;
+use netsplit_draw::stage::messages::tokens::LabelHistory;
 use netsplit_draw::stage::primitives::geometry::Point;
 use netsplit_draw::stage::primitives::shape::Shape;
 use netsplit_engine::player::{Player, Setup};
@@ -13,29 +14,29 @@ use std::collections::BTreeMap;
 /// A label jumps if it moves this much further than its message, in px.
 const JUMP: f64 = 10.0;
 
-/// The middle and the opacity of each text of a message.
-type Labels = BTreeMap<String, (Point, f64)>;
+/// The middle of each text of a message.
+type Labels = BTreeMap<String, Point>;
 
 #[derive(Debug, Default)]
 struct Motion {
     jumps: usize,
-    /// How often a label appears or vanishes in mid-flight without fading.
-    pops: usize,
-    /// The frames with a notable message, and those of them in which none has a legible label.
+    /// How often a label vanishes in mid-flight.
+    losses: usize,
+    /// The frames with a notable message, and those of them in which none has a label.
     frames: usize,
     nameless: usize,
 }
 
-fn collect(shapes: &[Shape], message: u64, opacity: f64, out: &mut BTreeMap<u64, Labels>) {
+fn collect(shapes: &[Shape], message: u64, out: &mut BTreeMap<u64, Labels>) {
     for shape in shapes {
         match shape {
             Shape::Text(text) => {
-                out.entry(message).or_default().insert(text.text.clone(), (text.bounds().middle(), opacity));
+                out.entry(message).or_default().insert(text.text.clone(), text.bounds().middle());
             }
             Shape::Group(attributes, inner) => {
-                let get = |key| attributes.iter().find(|it| it.0 == key)?.1.parse::<f64>().ok();
-                let message = get("data-message").map_or(message, |number| number as u64);
-                collect(inner, message, opacity * get("opacity").unwrap_or(1.0), out);
+                let number =
+                    attributes.iter().find(|it| it.0 == "data-message").and_then(|it| it.1.parse().ok());
+                collect(inner, number.unwrap_or(message), out);
             }
             _ => {}
         }
@@ -47,29 +48,29 @@ fn measure(player: &mut Player, size: (f64, f64), (start, step, frames): (u64, u
     let layout = layout(player, size);
     let mut motion = Motion::default();
     let mut last = BTreeMap::<u64, (Point, Labels)>::new();
+    let mut history = LabelHistory::default();
     for frame in 0..frames {
         player.seek_time(start + frame * step);
-        let (drawing, _) = draw(player, &layout, &Highlights::default());
+        let drawing = next_frame(player, &layout, history);
         let mut labels = BTreeMap::new();
-        collect(&drawing.messages.0, 0, 1.0, &mut labels);
+        collect(&drawing.messages.0, 0, &mut labels);
         let mut is_busy = false;
         let mut is_named = false;
         for (flight, _) in drawing.flights.iter().filter(|(flight, _)| !flight.message_dot.gone) {
             let at = flight.message_dot.at;
             let now = labels.remove(&flight.number).unwrap_or_default();
             is_busy |= !flight.face.routine;
-            is_named |= !flight.face.routine && now.values().any(|label| label.1 >= 0.5);
+            is_named |= !flight.face.routine && !now.is_empty();
             let Some((was_at, before)) = last.insert(flight.number, (at, now.clone())) else { continue };
-            let opacity = |labels: &Labels, text| labels.get(text).map_or(0.0, |label| label.1);
-            let pops = |text| (opacity(&now, text) - opacity(&before, text)).abs() > 0.6;
-            let jumps = |(text, new): (&String, &(Point, f64))| {
-                before.get(text).is_some_and(|old| old.0.distance(new.0) > was_at.distance(at) + JUMP)
+            let jumps = |(text, new): (&String, &Point)| {
+                before.get(text).is_some_and(|old| old.distance(*new) > was_at.distance(at) + JUMP)
             };
-            motion.pops += usize::from(now.keys().chain(before.keys()).any(pops));
+            motion.losses += usize::from(before.keys().any(|text| !now.contains_key(text)));
             motion.jumps += usize::from(now.iter().any(jumps));
         }
         motion.frames += usize::from(is_busy);
         motion.nameless += usize::from(is_busy && !is_named);
+        history = drawing.labels;
     }
     motion
 }
@@ -82,11 +83,11 @@ fn labels_move_calmly_through_an_election_and_three_writes() {
         player.seek_time(ms * MS);
         player.act(&run_command(NodeId(client), "write", &[("key", "x"), ("value", "2")])).expect("a write");
     }
-    // Labels fade only while a run plays.
+    // A label stays only while a run plays.
     player.pace.set_playing(true);
     for size in [SIZES[0], SIZES[2]] {
         let motion = measure(&mut player, size, (150 * MS, 300, 1_300));
-        assert!(motion.jumps <= 10 && motion.pops <= 65, "{motion:?} on {size:?}");
+        assert!(motion.jumps <= 10 && motion.losses == 0, "{motion:?} on {size:?}");
         assert!(motion.nameless * 12 < motion.frames, "{motion:?} on {size:?}");
     }
 }

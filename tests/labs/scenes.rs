@@ -99,14 +99,17 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
     let Some(scene) = lab.about.opening.scene.and_then(|id| lab.scene(id)) else { return };
     let playback = opened(lab);
     let mut player = playback.player_mut();
-    watch(&mut player, scene.until + MS, |player| {
+    let watched = watch(&mut player, scene.until + MS, |player| {
         assert_eq!(player.pace.cue_at_playhead(&player.timeline), None, "{} pauses", lab.about.id);
         false
     });
+    println!("{}: the opening ends after {watched:.1} s", lab.about.id);
 }
 
 /// The maximum time that a newly opened scene can take to show its main point, in seconds.
-const POINT: f64 = 10.0;
+const POINT: f64 = 15.0;
+/// The same, if playback waits for no sentence.
+const PLAIN_POINT: f64 = 10.0;
 
 fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
     let first = player.timeline.story_line_count_at_playhead();
@@ -125,7 +128,7 @@ fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
     if come(player) { watched } else { f64::INFINITY }
 }
 
-pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) {
+pub fn every_scene_reaches_its_key_moment_in_time(lab: &'static Lab) {
     let mut late = Vec::new();
     for scene in lab.about.scenes {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
@@ -138,7 +141,7 @@ pub fn every_scene_reaches_its_key_moment_within_ten_seconds(lab: &'static Lab) 
             seconds_to_key_moment(&mut player, scene)
         });
         // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
-        if plain > POINT || held > unheld.max(POINT) {
+        if plain > PLAIN_POINT || held > POINT.max(unheld * POINT / PLAIN_POINT) {
             let id = scene.id;
             let point = scene.point.name();
             late.push(format!(

@@ -75,10 +75,21 @@ fn core_tests() -> Outcome {
 /// Runs the slow tier, reusing what the quick tier has compiled.
 fn slow_tier() -> Outcome<String> {
     tools::wasm_target()?;
-    // Much of the published build uses only one core, so the native steps run beside it.
-    in_parallel(|| lints().and_then(|()| xtask_tests()).and_then(|()| build_core()), build_pages)?;
-    let in_browsers = browser_tests(Browsers::All)?;
-    in_parallel(slow_tests, || step_with_last_line("browser tests", in_browsers))
+    // The browser tests compare the page with the command line.
+    build_core()?;
+    // Much of the published build uses only one core, and browsers often wait, so the native steps fill the gaps.
+    in_parallel(native_slow_steps, tests_of_published_page)
+}
+
+fn native_slow_steps() -> Outcome {
+    lints()?;
+    xtask_tests()?;
+    slow_tests()
+}
+
+fn tests_of_published_page() -> Outcome<String> {
+    build_pages()?;
+    step_with_last_line("browser tests", browser_tests(Browsers::All)?)
 }
 
 /// The profile is the one that xtask itself was built with, so its libraries aren't compiled again.

@@ -31,8 +31,8 @@ pub struct Moment<'a> {
     pub is_catching_up: bool,
     /// The protocol's picture. Only a swarm can lack one.
     pub picture: OnDemand<'a, Option<Rc<Picture>>>,
-    /// The picture as it was one message delay ago, unless that would take too long to find out.
-    pub earlier_picture: OnDemand<'a, Option<Rc<Picture>>>,
+    /// The picture as it was at a recent instant, unless that would take too long to find out.
+    pub earlier_picture: Box<dyn Fn(When) -> Option<Rc<Picture>> + 'a>,
     /// The nodes that take part in the run.
     pub on_stage: OnDemand<'a, NodeSet>,
     pub status: OnDemand<'a, Rc<Status>>,
@@ -52,6 +52,15 @@ pub(crate) fn messages_in_flight(trace: &Trace, when: When, linger: Micros) -> V
     let mut flights = trace.messages_in_flight(when.at, linger);
     flights.retain(|(_, message)| message.sent_by <= when.events);
     flights
+}
+
+/// What the sentence below the stage is about, and so where the reader should look.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Subject {
+    /// A partition is about no single node.
+    pub node: Option<NodeId>,
+    /// The instant just after the event that the sentence tells of. A fault has no event.
+    pub event: Option<When>,
 }
 
 /// What the nodes are called.

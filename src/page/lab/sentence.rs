@@ -31,20 +31,15 @@ fn before_the_story(player: &Player) -> &'static str {
     }
 }
 
-/// The reader's request comes before whatever else is going on.
-fn shown_line<'a>(player: &'a Player, own: Option<&OwnAction<'a>>) -> Option<&'a StoryRecord> {
-    own.and_then(|own| own.step).or_else(|| player.sentence())
-}
-
-/// Marks the events that the sentence names, and the reader's request.
+/// Marks what the sentence is about, the events that it names, and the reader's request.
 pub fn highlight_sentence(player: &Player, light: &mut Highlights) {
-    let own = player.own_action();
+    light.subject = player.subject();
     if player.world().clock_display().is_some()
-        && let Some(told) = shown_line(player, own.as_ref())
+        && let Some(told) = player.sentence()
     {
         light.sentence = told.line.plain_text(player.node_titles());
     }
-    if let Some(own) = own {
+    if let Some(own) = player.own_action() {
         light.requester = own.requester;
         light.own_messages = own.messages;
     }
@@ -62,7 +57,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
     let player = props.player.get();
     let titles = player.node_titles();
     let own = player.own_action();
-    let record = shown_line(&player, own.as_ref());
+    let record = player.sentence();
     let label = record.and_then(|record| label_of(&player, own.as_ref(), record));
     let letters = record.map_or(0, |record| record.line.plain_text(titles).chars().count());
     let letters = letters + label.as_ref().map_or(0, String::len);
@@ -191,8 +186,9 @@ fn line_view(
         let onclick = dispatch.reform(move |_: MouseEvent| Msg::Why(Question::Sentence(index)));
         html! { <button type="button" class="ask" {onclick}>{ t!("Why?") }</button> }
     });
+    let parts = record.line.sentence_parts(player.node_titles());
     let aside = label.map(|label| html! { <small class="quiet">{ label }{ " " }</small> });
     html! {
-        <p><span>{ aside }{ for record.line.sentence_parts(player.node_titles()).into_iter().map(part) }</span>{ " " }{ why }</p>
+        <p><span>{ aside }<span data-sentence="">{ for parts.into_iter().map(part) }</span></span>{ " " }{ why }</p>
     }
 }

@@ -26,6 +26,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
             player.world().clock_display(),
             Some(LogicalClockDisplay::Vector | LogicalClockDisplay::Both)
         );
+    let is_hurrying = player.pace.is_hurrying(&player.timeline);
     let button = |name: &'static str, class: &'static str, path: &'static str, msg: Msg| {
         let onclick = dispatch.reform(move |_: MouseEvent| msg.clone());
         html! { <button class={class!("round", class)} aria-label={name} title={name} {onclick}>{ icon(path) }</button> }
@@ -42,7 +43,7 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
             { play_button_view(player.pace.is_playing(), dispatch) }
             <button class="round step" aria-label={t!("Step forward")} title={t!("Step forward (Alt: one event)")} onclick={forward}>{ icon(icons::FORWARD) }</button>
             { button(t!("Next milestone"), "wide", icons::NEXT, Msg::Forward(StepSize::Milestone)) }
-            <output class="clock mono" aria-label={t!("Simulated time")}>{ clock(time) }</output>
+            <output class={class!("clock mono", is_hurrying.then_some("hurrying"))} aria-label={t!("Simulated time")}>{ clock(time) }</output>
             { scrubber(runs, time, dispatch) }
             { branches(&player, dispatch) }
             <Menu class="speed" name={t!("Speed")} label={Html::from(t!("Speed"))}>{ speed_control_view(&player, dispatch) }</Menu>

@@ -125,7 +125,7 @@ fn draw(moment: &Moment, viewport: Viewport, light: &Highlights) -> (Drawing, Cu
 pub fn card(card: &CardDrawing, health: Health) -> Element {
     Element::new("g")
         .attribute("transform", translate(card.body.at.x, card.body.at.y))
-        .class(class!("seat", card.tone, health.as_str()))
+        .class(class!("seat", card.tone, health.as_str(), card.is_subject.then_some("subject")))
         .child(card.ground.element())
         .child(card.contents.element())
 }

@@ -231,6 +231,9 @@ impl Playback {
             player.timeline.start_work();
         }
         player.pace.set_playing(scenario.digest.is_none() && fell_short.is_none());
+        if player.pace.is_playing() {
+            player.narrator.begin_in_silence(&player.timeline);
+        }
         let violation = Notice::for_violation_here(&player);
         let mut playback = Playback::from_player(player);
         playback.notice =

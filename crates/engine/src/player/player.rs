@@ -8,7 +8,7 @@ use super::steps::{self, StepSize};
 use super::tick::Tick;
 use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipOutcome, Stretch, Timeline};
 use crate::lab::{Lab, RejectedInput};
-use crate::moment::{Moment, NodeNames};
+use crate::moment::{Moment, NodeNames, Subject};
 use crate::scenario::site_delays::SiteDelay;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
 use netsplit_sim::{
@@ -185,7 +185,7 @@ impl Player {
             speed: if is_playing { self.pace.speed() } else { 0.0 },
             is_catching_up: timeline.is_catching_up(),
             picture: Box::new(|| self.filtered(timeline.playhead.picture())),
-            earlier_picture: Box::new(|| self.filtered(timeline.playhead.earlier_picture(branch))),
+            earlier_picture: Box::new(|then| self.filtered(timeline.playhead.earlier_picture(branch, then))),
             on_stage: Box::new(|| nodes_on_stage(timeline)),
             status: Box::new(|| Rc::new(Status::new(ServiceState::Unknown, "", ""))),
             is_understood: Box::new(|text| self.narrator.wording().is_none_or(|it| it.covers(text))),
@@ -208,7 +208,12 @@ impl Player {
 
     /// Returns the line of the story to show beside the picture, if there is one that is still true.
     pub fn sentence(&self) -> Option<&StoryRecord> {
-        self.narrator.sentence(&self.timeline)
+        self.narrator.sentence(&self.timeline, &self.pace)
+    }
+
+    /// Returns what that sentence is about.
+    pub fn subject(&self) -> Option<Subject> {
+        self.narrator.subject(&self.timeline, &self.pace)
     }
 
     /// Returns what has become of the reader's latest request or repair. Like the status, it can be hidden.

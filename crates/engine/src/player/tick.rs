@@ -1,4 +1,4 @@
-//! One frame of playback. The pace proposes an instant, the narrator can hold it back for a sentence, and the
+//! One frame of playback. The pace proposes an instant, the narrator can slow it down for a sentence, and the
 //! timeline goes there.
 
 use super::narrator::Narrator;
@@ -69,19 +69,22 @@ impl<'a> Tick<'a> {
     }
 
     fn target_time_us(&mut self, wish: Speed) -> f64 {
-        self.pace.target_time_us(self.timeline, wish, self.seconds, |pace, target, seconds| {
-            self.narrator.hold_for_reading(self.timeline, pace, target, seconds)
-        })
+        let limit = self.narrator.speed_limit(self.timeline, self.pace);
+        self.pace.target_time_us(self.timeline, wish, limit, self.seconds)
     }
 
     /// Returns the reason, if any, to pause after a tick that was due to end at `stop`.
     fn finish(&mut self, stop: Option<Stop>) -> StopReason {
         let seconds = self.seconds * self.pace.haste();
         self.pace.finish_tick(self.timeline, seconds, |timeline, pace| self.narrator.service(timeline, pace));
-        self.narrator.after_tick(self.timeline, self.pace, seconds);
+        // Haste speeds up the run, but not the reader.
+        self.narrator.after_tick(self.timeline, self.pace, self.seconds);
         let here = self.timeline.current_instant();
         match stop {
-            Some((when, why)) if when == here || when == When::after_all_events_at(here.at) => why,
+            Some((when, why)) if when == here || when == When::after_all_events_at(here.at) => {
+                self.narrator.after_stop(self.timeline);
+                why
+            }
             _ if self.timeline.world().is_stuck() => StopReason::Stuck,
             _ => StopReason::NotStopped,
         }

@@ -39,7 +39,7 @@ pub struct Opening {
     /// The scenario to play if the default run wouldn't show the lab's subject. The run continues after the
     /// scenario ends.
     pub scene: Option<&'static str>,
-    /// The id of the milestone or other story sentence that the reader must see within ten seconds. It is
+    /// The id of the milestone or other story sentence that the reader must see within 15 seconds. It is
     /// empty if the lab names none.
     pub subject: &'static str,
 }

@@ -37,6 +37,8 @@ templates! {
     CUT_SECOND_OFF "world.cut" "A partition separates {1} from the rest.";
     CUT_MANY "world.cut-many" "A partition separates these groups: {0}.";
     CUT_ONE_WAY "world.cut-one-way" "One-way partition: {0} can no longer send to {1}.";
+    CUT_FIRST_MUTE "world.cut-one-way" "One-way partition: {0} can't send to the rest.";
+    CUT_SECOND_DEAF "world.cut-one-way" "One-way partition: the rest can't send to {1}.";
     CUT_STREAM "world.cut-stream" "{0} can no longer send to {1}. A TCP connection needs both directions, so they are cut off from each other.";
     HEALED "world.healed" "A partition heals.";
     HEALED_ALL "world.healed-all" "The network heals completely.";
@@ -310,16 +312,21 @@ impl Engine {
         })
     }
 
-    fn cut_template(&self, one: &NodeSet, other: &NodeSet) -> &'static StoryTemplate {
-        let first = one.len();
-        let second = other.len();
+    /// Picks one of three templates for a cut: those that name both sides, only the first, and only the second.
+    fn cut_template(
+        &self,
+        [both, first, second]: [&'static StoryTemplate; 3],
+        one: &NodeSet,
+        other: &NodeSet,
+    ) -> &'static StoryTemplate {
+        let named = one.len() + other.len();
         let are_sites = Site::make_up(&self.sites, one) && Site::make_up(&self.sites, other);
-        if are_sites || first + second <= NAMED_MAX || first + second < self.protocol.node_count() {
-            &CUT
-        } else if first <= second {
-            &CUT_FIRST_OFF
+        if are_sites || named <= NAMED_MAX || named < self.protocol.node_count() {
+            both
+        } else if one.len() <= other.len() {
+            first
         } else {
-            &CUT_SECOND_OFF
+            second
         }
     }
 
@@ -487,8 +494,14 @@ impl Engine {
         let group = |side: &NodeSet| self.group(side);
         let (template, args) = match sides {
             _ if one_way && is_stream => (&CUT_STREAM, vec![group(&sides[0]), group(&rest)]),
-            _ if one_way => (&CUT_ONE_WAY, vec![group(&sides[0]), group(&rest)]),
-            [one, other] => (self.cut_template(one, other), vec![group(one), group(other)]),
+            _ if one_way => {
+                let templates = [&CUT_ONE_WAY, &CUT_FIRST_MUTE, &CUT_SECOND_DEAF];
+                (self.cut_template(templates, &sides[0], &rest), vec![group(&sides[0]), group(&rest)])
+            }
+            [one, other] => (
+                self.cut_template([&CUT, &CUT_FIRST_OFF, &CUT_SECOND_OFF], one, other),
+                vec![group(one), group(other)],
+            ),
             _ => (&CUT_MANY, vec![Value::List(sides.iter().map(group).collect())]),
         };
         self.narrate_if_changed(true, template, args, trace)

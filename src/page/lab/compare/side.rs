@@ -58,6 +58,8 @@ impl ComparePage {
     fn drawing(&self, side: Side) -> Html {
         let player = self.playback.current_player(side).clone();
         let time = player.get().timeline.playhead.time_us();
+        // Only a presentation shows the sentence.
+        let subject = player.get().subject().filter(|_| self.shown.is_presenting());
         stage_view(StageProps {
             player,
             time,
@@ -70,6 +72,7 @@ impl ComparePage {
             insets: Some(Insets::both(8.0)),
             permissions: Permissions::ALL,
             light: Rc::new(Highlights {
+                subject,
                 is_outline: self.playback.is_outline,
                 spot: self.shown.spot,
                 ..Highlights::default()

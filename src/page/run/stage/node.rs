@@ -84,11 +84,13 @@ pub fn NodeCard(props: &NodeProps) -> Html {
     };
     let marks = marks(card, props.selected, props.emphasis == "pointed");
     html! {
-        <g class={class!("seat", card.tone, facts.health.as_str(), props.emphasis)} transform={translate(card.body.at.x, card.body.at.y)}>
+        <g class={class!("seat", card.tone, facts.health.as_str(), card.is_subject.then_some("subject"), props.emphasis)}
+            transform={translate(card.body.at.x, card.body.at.y)}>
             <g class="node" role="button" tabindex={if props.stop { "0" } else { "-1" }} aria-label={spoken}
                 aria-description={description} aria-pressed={props.selected.to_string()}
                 data-node={facts.name.clone()} data-seat={node.0.to_string()} data-role={facts.role}
                 data-epoch={facts.epoch.map(|epoch| epoch.to_string())} data-status={facts.health.as_str()} data-byzantine={facts.fault}
+                data-subject={card.is_subject.then(|| facts.name.clone())}
                 onclick={callbacks.press.reform(move |_| node)} onkeydown={callbacks.key.reform(move |event| (node, event))}
                 onfocus={on_focus} onblur={Callback::from(move |_| focused.set(false))}>
                 { shapes_view(&card.ground) }

@@ -24,6 +24,7 @@ use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::Layout;
+use netsplit_draw::stage::messages::tokens::LabelHistory;
 use netsplit_draw::stage::primitives::geometry::Rect;
 use netsplit_draw::stage::primitives::shape::side_class;
 use netsplit_draw::stage::static_figure::card;
@@ -135,6 +136,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let svg = use_node_ref();
     let offsets = use_mut_ref(NodeDragOffsets::default);
     let flights = use_mut_ref(Vec::new);
+    let labels = use_mut_ref(LabelHistory::default);
     // The bounds of the selection's action bar, which messages keep their words away from.
     let bar_place = use_state_eq(|| None::<Rect>);
     let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
@@ -165,7 +167,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     };
     let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
     let figures = extras.map(|extras| sites.map_or(extras.figures, |sites| sites.figures));
-    let drawing = stage.draw_with(figures);
+    let drawing = stage.draw_with(figures, labels.take());
     let bar = extras.filter(|_| !hands.busy).map(|extras| {
         let of_site = sites.and_then(|sites| (sites.action_bar)(props, &drawing, &stage, &placed));
         of_site.unwrap_or_else(|| (extras.action_bar)(props, &drawing, &stage, placed))
@@ -183,6 +185,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
         })
     });
     *flights.borrow_mut() = drawing.flights;
+    *labels.borrow_mut() = drawing.labels;
     let enlarged = drawing.close_up.as_ref().and(attention.node);
     let close_up = drawing.close_up.zip(attention.node);
     let division = hands.division.as_ref();
@@ -190,7 +193,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
     // replaces the SVG, which loses its listeners and the drag in progress.
     html! {
         <div class={class!("stage-view", tool_css_class(props.tool), props.big.then_some("big"))} aria-busy={is_loading.then_some("true")}>
-            <svg ref={svg} class="drawing" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)} viewBox={format!("0 0 {} {}", px(width), px(height))}
+            <svg ref={svg} class="drawing" data-stage="" role="group" aria-label={t!("Stage")} width={px(width)} height={px(height)} viewBox={format!("0 0 {} {}", px(width), px(height))}
                 onpointerdown={&hands.down} onpointermove={&hands.moved} onpointerup={&hands.up}
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={layout.transform()}>

@@ -103,6 +103,8 @@ pub struct CardDrawing {
     pub tone: &'static str,
     /// Whether the card is drawn as a person, and so has no outline.
     pub is_person: bool,
+    /// Whether the sentence below the stage is about this card.
+    pub is_subject: bool,
     /// The outline and the fill, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,

@@ -1,6 +1,7 @@
 //! What a lesson, a presenter or the reader emphasises on the stage, and how a node is described in words.
 
 use crate::stage::primitives::geometry::Point;
+use netsplit_engine::moment::Subject;
 use netsplit_sim::{NodeFrame, NodeId};
 use netsplit_text::{t, tr};
 use std::rc::Rc;
@@ -32,6 +33,8 @@ const WIDE_MIN: f64 = 540.0;
 pub struct Highlights {
     /// Nodes that are hidden, along with their links and messages.
     pub hidden: Vec<NodeId>,
+    /// What the sentence below the stage is about.
+    pub subject: Option<Subject>,
     /// Nodes that the lesson points at.
     pub pointed: Vec<NodeId>,
     /// The node that has made the reader's request, while that is under way.

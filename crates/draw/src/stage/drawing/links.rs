@@ -3,7 +3,7 @@
 use crate::stage::content::look::Highlights;
 use crate::stage::cuts::Cuts;
 use crate::stage::layout::{Detail, Layout};
-use crate::stage::messages::in_flight::{Flight, LinkTraffic};
+use crate::stage::messages::in_flight::{Emphasis, Flight, LinkTraffic};
 use crate::stage::primitives::geometry::Point;
 use crate::stage::primitives::shape::{Shapes, hue};
 use crate::stage::route::Route;
@@ -37,6 +37,7 @@ struct Load {
     is_blocked: bool,
     /// Whether its line points the way.
     has_arrow: bool,
+    is_subject: bool,
 }
 
 fn loads(picture: &Picture, layout: &Layout, cuts: &Cuts, flights: &[Flight]) -> Vec<Load> {
@@ -45,7 +46,10 @@ fn loads(picture: &Picture, layout: &Layout, cuts: &Cuts, flights: &[Flight]) ->
         Load {
             ends: ends(layout, cuts, payload.map(|(_, payload)| payload), flight.name),
             is_blocked: cuts.blocks(flight.name.from.into(), flight.name.to.into()),
-            has_arrow: !flight.face.routine && !flight.message_dot.gone,
+            has_arrow: !flight.face.routine
+                && !flight.message_dot.gone
+                && flight.emphasis != Emphasis::Receding,
+            is_subject: flight.emphasis == Emphasis::Subject && !flight.message_dot.gone,
         }
     };
     flights.iter().filter(|flight| !flight.ends_in_gutter(cuts)).map(load).collect()
@@ -97,8 +101,10 @@ pub fn draw(
         let b = NodeId(link.ends.0.max(link.ends.1).0);
         let back = (link.ends.1, link.ends.0);
         let own = || loads.iter().filter(|load| load.ends == link.ends || load.ends == back);
+        let is_subject = own().any(|load| load.is_subject);
+        let points = |load: &&Load| if is_subject { load.is_subject } else { load.has_arrow && !is_faint };
         let [goes, returns] =
-            [link.ends, back].map(|ends| !is_faint && own().any(|load| load.ends == ends && load.has_arrow));
+            [link.ends, back].map(|ends| own().filter(points).any(|load| load.ends == ends));
         let is_used = own().next().is_some();
         let is_spare = plain > STANDING_MAX && !is_used && traffic.get(&(a, b)).is_none();
         let is_cut = cuts.blocks(a.into(), b.into()) || cuts.blocks(b.into(), a.into());
@@ -116,6 +122,7 @@ pub fn draw(
         let kind = match () {
             () if is_dimmed => "link dimmed",
             () if is_blocked => "link is-cut",
+            () if is_subject && !is_idle => "link subject",
             () if is_faint => "link faint",
             () if is_idle && link.hue.is_some() => "link hued idle",
             () if is_idle => "link idle",
@@ -129,16 +136,17 @@ pub fn draw(
         out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         for (route, has_arrow) in [(route, goes), (route.reversed(), returns)] {
             if has_arrow && is_open && !is_idle {
-                arrowhead(&mut out, &route);
+                arrowhead(&mut out, &route, is_subject);
             }
         }
     }
     out
 }
 
-fn arrowhead(out: &mut Shapes, route: &Route) {
+fn arrowhead(out: &mut Shapes, route: &Route, is_subject: bool) {
+    let style = ("link-head", if is_subject { "subject" } else { "" });
     let tip = route.at(1.0);
-    out.arrowhead(tip - route.direction_at(1.0), tip, HEAD_LENGTH, HEAD_WING, ("link-head", ""));
+    out.arrowhead(tip - route.direction_at(1.0), tip, HEAD_LENGTH, HEAD_WING, style);
 }
 
 /// `depth` is how far the route reaches under a disc, which would hide the tip, in px.

@@ -7,7 +7,7 @@ use crate::stage::content::clock_entries::ClockEntries;
 use crate::stage::content::picture::shows_clocks;
 use crate::stage::cuts::Cuts;
 use crate::stage::figures;
-use crate::stage::messages::in_flight::{self, Flight};
+use crate::stage::messages::in_flight::{self, Emphasis, Flight};
 use crate::stage::messages::tokens::{self, Placer, Wanted};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, MARK, PADDING, SPACE};
@@ -33,7 +33,9 @@ pub fn draw(stage: &Stage, out: &mut Drawing, figure_flights: Option<Vec<Flight>
         out.links = links::draw(picture, layout, moment.frame, cuts, &flights, &traffic, light);
         flights
     });
-    if !flights.is_empty() {
+    if flights.is_empty() {
+        out.labels.update(moment, &[]);
+    } else {
         stage.draw_tokens(out, &flights);
     }
 }
@@ -238,6 +240,7 @@ impl Stage<'_> {
                 _ => {}
             }
         }
+        super::subject::mark_flights(self, &mut flights);
         flights
     }
 
@@ -249,14 +252,18 @@ impl Stage<'_> {
             flights.iter().filter(|flight| self.is_chosen(flight) || !self.is_redundant(flight, flights));
         let wanted: Vec<Wanted> =
             shown.map(|flight| self.wanted(flight, &out.cards, entries.as_ref())).collect();
-        let last_due = wanted.iter().filter(|it| it.is_notable()).map(|it| it.flight.due).max();
         let is_clear = |it: &Wanted| {
             let has_vector = it.clock.is_some() || matches!(it.content, PayloadContent::VectorClock(_));
             it.is_chosen || has_vector || (moment.is_understood)(it.name())
         };
         let can_name = |it: &Wanted| !self.light.hides_labels && is_clear(it);
-        let tokens = self.placer(out, last_due.unwrap_or_default()).tokens(&wanted, &can_name);
-        for (flight, token) in wanted.iter().map(|wanted| wanted.flight).zip(tokens) {
+        let (tokens, labelled) = self.placer(out).tokens(&wanted, &can_name);
+        out.labels.update(moment, &labelled);
+        let drawn = wanted.iter().map(|wanted| wanted.flight).zip(tokens);
+        // Where two labels cross, the subject's is on top.
+        let (subject, others): (Vec<_>, Vec<_>) =
+            drawn.partition(|(flight, _)| flight.emphasis == Emphasis::Subject);
+        for (flight, token) in others.into_iter().chain(subject) {
             out.flights.push((flight.clone(), token.bounds));
             let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
             let is_selected = attention.message == Some(flight.number);
@@ -265,7 +272,7 @@ impl Stage<'_> {
         }
     }
 
-    fn placer<'a>(&'a self, out: &'a Drawing, last_due: Micros) -> Placer<'a> {
+    fn placer<'a>(&'a self, out: &'a Drawing) -> Placer<'a> {
         let headings = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
         // Headings and titles need more air than the words in a card.
         let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
@@ -292,7 +299,8 @@ impl Stage<'_> {
             texts,
             is_understood: &*self.moment.is_understood,
             labels: Vec::new(),
-            last_due,
+            history: &out.labels,
+            time_us: self.moment.time_us,
             is_still: !self.moment.is_playing,
             has_channels: self.picture.figures.iter().any(|figure| matches!(figure, Figure::Channels(_))),
             is_terse: self.layout.lanes().is_some() || self.layout.is_crowded() || self.attention.steps,

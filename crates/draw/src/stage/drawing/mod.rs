@@ -5,6 +5,7 @@ mod casualties;
 mod clock_rows;
 pub mod links;
 mod messages;
+mod subject;
 mod waiting;
 
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
@@ -17,6 +18,7 @@ use super::figures::groups;
 use super::figures::{self, FigureContext, sequence};
 use super::layout::{Detail, Layout};
 use super::messages::in_flight::Flight;
+use super::messages::tokens::LabelHistory;
 use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
@@ -69,15 +71,17 @@ pub struct Drawing {
     /// Cards and whatever else mustn't be covered.
     pub solids: Vec<Rect>,
     pub sites: Vec<SiteHeading>,
+    /// What the next frame needs to know about the messages' labels.
+    pub labels: LabelHistory,
 }
 
-/// Draws the cards of a picture. `earlier` is the same picture a moment ago, and `time` is in µs.
-pub fn cards(
+/// Draws the cards of a picture. `earlier` returns a card as it was a moment ago, and `time` is in µs.
+pub fn cards<'a>(
     picture: &Picture,
     layout: &Layout,
     frame: &Frame,
     names: &[String],
-    earlier: Option<&Picture>,
+    earlier: &dyn Fn(usize) -> Option<&'a netsplit_sim::Card>,
     time: f64,
     is_about_terms: bool,
 ) -> Vec<Option<CardDrawing>> {
@@ -86,7 +90,7 @@ pub fn cards(
     let card = |nth: usize, card: &netsplit_sim::Card, attachments: &[Rect]| {
         let cx = CardContext {
             surroundings: Some((layout, attachments)),
-            earlier: earlier.and_then(|earlier| earlier.cards.get(nth)),
+            earlier: earlier(nth),
             size: sizes.get(nth),
             ..context(nth, picture, frame, names, &grid, time)
         };
@@ -261,29 +265,32 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
 
 impl Stage<'_> {
     pub fn draw(&self) -> Drawing {
-        self.draw_with(Some(draw_sites_and_figures))
+        self.draw_after(LabelHistory::default())
     }
 
-    /// Like [`Stage::draw`], but leaves out the figures, the links and the messages if `figures` is `None`.
-    pub fn draw_with(&self, figures: Option<DrawFigures>) -> Drawing {
+    /// Draws the next frame of an animation. `labels` are those of the previous one.
+    pub fn draw_after(&self, labels: LabelHistory) -> Drawing {
+        self.draw_with(Some(draw_sites_and_figures), labels)
+    }
+
+    /// Like [`Stage::draw_after`], but leaves out the figures, the links and the messages if `figures` is `None`.
+    pub fn draw_with(&self, figures: Option<DrawFigures>, labels: LabelHistory) -> Drawing {
         let layout = fitted_layout(self.layout, self.picture);
-        Stage { layout: &layout, ..*self }.draw_fitted(figures)
+        Stage { layout: &layout, ..*self }.draw_fitted(figures, labels)
     }
 
-    fn draw_fitted(&self, figures: Option<DrawFigures>) -> Drawing {
+    fn draw_fitted(&self, figures: Option<DrawFigures>, labels: LabelHistory) -> Drawing {
         let Stage { moment, picture, layout, light, .. } = *self;
         let frame = moment.frame;
         let time = moment.time_us;
-        let can_flash = |part: &Part| match part {
-            Part::Row(row) => !row.value.is_empty(),
-            part => matches!(part, Part::Value(..)),
+        let earlier = subject::earlier_picture(self);
+        let earlier_card = |nth: usize| {
+            let is_followed = light.subject.is_none_or(|subject| subject.node == Some(nth.into()));
+            earlier.as_ref()?.cards.get(nth).filter(|_| is_followed)
         };
-        let flashes =
-            layout.detail.shows_subject() && picture.cards.iter().flat_map(|card| &card.parts).any(can_flash);
-        let earlier = flashes.then(&moment.earlier_picture).flatten();
         let names = moment.world.short_titles();
-        let cards = cards(picture, layout, frame, names, earlier.as_deref(), time, is_about_terms(moment));
-        let mut out = Drawing { cards, close_up: self.close_up(frame), ..Drawing::default() };
+        let cards = cards(picture, layout, frame, names, &earlier_card, time, is_about_terms(moment));
+        let mut out = Drawing { cards, close_up: self.close_up(frame), labels, ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, frame);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         let is_crowded = layout.is_crowded();
@@ -299,6 +306,7 @@ impl Stage<'_> {
         if let Some(figures) = figures {
             figures(self, &mut out);
         }
+        subject::mark_card(self, earlier.as_deref(), &mut out.cards);
         out
     }
 

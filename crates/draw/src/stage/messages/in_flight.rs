@@ -21,6 +21,16 @@ const CLEARANCE_MAX: f64 = 0.45;
 /// The fraction of the way to its cut at which the first message of a queue waits.
 const QUEUE_HEAD: f64 = 0.8;
 
+/// How much a message stands out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Emphasis {
+    /// The event in the sentence below the stage has sent it.
+    Subject,
+    Usual,
+    /// Such a message is in flight, and this is another.
+    Receding,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Flight {
     /// The message's number in the trace.
@@ -36,6 +46,7 @@ pub struct Flight {
     pub held: bool,
     /// Whether the message is dimmed because a spotlight is on something else.
     pub dim: bool,
+    pub emphasis: Emphasis,
     /// Whether the message has a line to itself, and so can show its name however many others do.
     pub has_own_line: bool,
     /// When the message arrives, unless it is lost.
@@ -180,6 +191,7 @@ pub fn flights(
             progress: if steps && !held { stepped(progress) } else { progress },
             last_share: crossing.unwrap_or(1.0),
             dim: false,
+            emphasis: Emphasis::Usual,
             has_own_line: false,
             message_dot: message_dot(message, time, &route, crossing, steps),
             route,

@@ -10,15 +10,17 @@ mod sampling;
 mod sentence;
 mod status;
 mod trail;
+mod truth;
 
 pub use own_action::{Fate, Followed, OwnAction};
 pub(crate) use sampling::is_status_log_behind;
+pub use sentence::WORDS_PER_SECOND;
 pub use status::StatusReport;
 
-use super::pace::Pace;
+use super::pace::{Pace, Speed};
 use super::timeline::{Stretch, Timeline};
-use crate::moment::NodeNames;
-use netsplit_sim::{NodeId, Picture, ServiceState, Status, StoryRecord};
+use crate::moment::{NodeNames, Subject};
+use netsplit_sim::{NodeId, Picture, ServiceState, Status, StoryRecord, When};
 use own_action_cache::OwnActionCache;
 use sentence::Narration;
 use status::StatusCache;
@@ -73,38 +75,68 @@ impl Narrator {
 
 /// The sentence.
 impl Narrator {
-    pub(super) fn sentence<'a>(&self, timeline: &'a Timeline) -> Option<&'a StoryRecord> {
-        self.narration.sentence(timeline)
+    /// In a still picture, the reader's request comes before whatever else is going on.
+    pub(super) fn sentence<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<&'a StoryRecord> {
+        let sentence = self.narration.sentence(timeline);
+        if self.narration.is_chosen(timeline) {
+            return sentence;
+        }
+        self.own_action(timeline, pace).and_then(|own| own.step).or(sentence)
+    }
+
+    pub(super) fn subject(&self, timeline: &Timeline, pace: &Pace) -> Option<Subject> {
+        let told = self.sentence(timeline, pace)?;
+        let event = told.event.map(|events| When { at: told.when.at, events });
+        Some(Subject { node: truth::subject_of(told), event })
     }
 
     pub(super) fn own_action<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<OwnAction<'a>> {
+        self.own_action_beside(timeline, pace, self.narration.sentence(timeline))
+    }
+
+    fn own_action_beside<'a>(
+        &self,
+        timeline: &'a Timeline,
+        pace: &Pace,
+        sentence: Option<&'a StoryRecord>,
+    ) -> Option<OwnAction<'a>> {
         // The status takes a forecast, which a figure might need for nothing else.
         if timeline.is_catching_up() || own_action::recent_actions(timeline).is_empty() {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
-        self.own_action.find(timeline, self.sentence(timeline), &report.service, self.status.reach())
+        self.own_action.find(timeline, sentence, &report.service, self.status.reach())
     }
 
-    /// Returns how far towards the time `target` (µs) a tick of `seconds` can go without rushing the reader.
-    pub(super) fn hold_for_reading(
-        &self,
-        timeline: &Timeline,
-        pace: &Pace,
-        target: f64,
-        seconds: f64,
-    ) -> f64 {
-        self.narration.hold_for_reading(timeline, pace, target, seconds)
+    /// See [`Narration::speed_limit`].
+    pub(super) fn speed_limit(&self, timeline: &Timeline, pace: &Pace) -> Speed {
+        self.narration.speed_limit(timeline, pace)
     }
 
     pub(super) fn after_tick(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) {
-        let is_new = self.narration.choose(timeline, pace, seconds);
+        let mut narration = std::mem::take(&mut self.narration);
+        let own_step = || {
+            let own = pace.waits_for_reader().then(|| self.own_action_beside(timeline, pace, None))??;
+            own.step.or(own.outcome)
+        };
+        let is_new = narration.choose(timeline, pace, seconds, own_step);
+        self.narration = narration;
         self.revision += u64::from(is_new);
     }
 
     pub(super) fn after_action(&mut self, timeline: &Timeline, pace: &Pace) {
-        self.narration = Narration::of_action(timeline);
+        self.narration.after_action(timeline);
         self.after_tick(timeline, pace, 0.0);
+    }
+
+    pub(super) fn after_stop(&mut self, timeline: &Timeline) {
+        self.narration.catch_up(timeline);
+    }
+
+    /// Shows no sentence until playback has chosen one. A run that starts by itself leaves no time to read the
+    /// story's latest line.
+    pub(crate) fn begin_in_silence(&mut self, timeline: &Timeline) {
+        self.narration = Narration::silent(timeline);
     }
 
     pub(super) fn after_jump(&mut self) {

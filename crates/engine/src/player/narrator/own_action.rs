@@ -7,8 +7,8 @@
 use super::course::{Course, follow, follow_command, is_conclusion};
 use super::prospect::{Prospect, Subject};
 use super::request_name::RequestNames;
-use super::sentence::{is_still_true, items, share_an_item};
 use super::trail::{EVENTS_MAX, Trail, is_client, lines_of_events};
+use super::truth::{is_still_true, items, share_an_item};
 use crate::player::input_kinds::{is_repair, is_work};
 use crate::player::queries::USUAL_DELAYS;
 use crate::player::timeline::Timeline;

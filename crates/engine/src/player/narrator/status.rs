@@ -223,7 +223,7 @@ impl Entry {
     /// Not every owner of a player reports real time, but the speed gives an estimate.
     fn age(&self, timeline: &Timeline, pace: &Pace) -> f64 {
         let played = timeline.current_instant().at.abs_diff(self.when.at) as f64 / 1e6;
-        self.age_seconds.max(if pace.speed() > 0.0 { played / pace.speed() } else { 0.0 })
+        self.age_seconds.max(if pace.usual_speed() > 0.0 { played / pace.usual_speed() } else { 0.0 })
     }
 
     fn rest_seconds(&self) -> f64 {

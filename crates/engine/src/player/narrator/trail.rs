@@ -1,6 +1,6 @@
 //! The trail of a request: the events that it set off, and the lines of the story about it.
 
-use super::sentence::{items, share_an_item};
+use super::truth::{items, share_an_item};
 use crate::player::timeline::Timeline;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, GlyphShape, MessageRecord, NodeId, NodeSet, StoryRecord, Trace,

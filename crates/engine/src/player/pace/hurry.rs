@@ -11,10 +11,12 @@ use netsplit_sim::{Input, Label, Micros, NodeId, ServiceState, Status, StoryReco
 use std::rc::Rc;
 
 /// The most time that the timeouts before a consequence take on the screen, in seconds.
-const WAITING_SECONDS: f64 = 2.0;
+const WAITING_SECONDS: f64 = 1.7;
 /// The last round trip before a consequence, in mean delays, and the most seconds that it takes on the screen.
 const APPROACH_MEAN_DELAYS: f64 = 2.5;
-const APPROACH_SECONDS: f64 = 2.2;
+const APPROACH_SECONDS: f64 = 2.6;
+/// A sentence on the way can put off the consequence until this many seconds after the action.
+const DEADLINE_SECONDS: f64 = 4.8;
 /// For this many seconds after an action, attempts keep the usual pace, so that the reader sees one of them fail.
 const PATIENCE_SECONDS: f64 = 6.0;
 const RETRY_SPEEDUP: f64 = 4.0;
@@ -144,20 +146,26 @@ impl Hurry {
             self.stops.remove(0);
             self.departed_at_seconds = self.seconds;
         }
-        let Some(consequence) = self.stops.first().map(|at| *at as f64).filter(|at| now < *at) else {
-            let factor =
-                if self.are_flights_in_vain(timeline) { usual.factor * RETRY_SPEEDUP } else { usual.factor };
-            let faster = self.overdue.filter(|speed| now < speed.until_us && speed.factor > factor);
+        self.foreseen_speed(timeline, now, usual)
+    }
+
+    /// Returns the speed that playback is expected to have at `time` (µs), which is at or after the playhead.
+    pub fn foreseen_speed(&self, timeline: &Timeline, time: f64, usual: Speed) -> Speed {
+        let Some(consequence) = self.stops.first().map(|at| *at as f64).filter(|at| time < *at) else {
+            let is_in_vain = self.are_flights_in_vain(timeline, time as Micros);
+            let factor = if is_in_vain { usual.factor * RETRY_SPEEDUP } else { usual.factor };
+            let faster = self.overdue.filter(|speed| time < speed.until_us && speed.factor > factor);
             return faster.unwrap_or(Speed { factor, ..usual });
         };
-        let approach = consequence - APPROACH_MEAN_DELAYS * mean_delay(timeline.world());
-        let (goal, deadline) = if now < approach {
-            (approach, WAITING_SECONDS)
-        } else {
-            (consequence, WAITING_SECONDS + APPROACH_SECONDS)
-        };
+        let now = timeline.playhead.time_us();
         let spent = self.seconds - self.departed_at_seconds;
-        let needed = (goal - now) / 1e6 / (deadline - spent).max(FRAME);
+        let approach = consequence - APPROACH_MEAN_DELAYS * mean_delay(timeline.world());
+        let (start, goal, seconds) = match () {
+            () if time < approach => (now, approach, WAITING_SECONDS - spent),
+            () if now < approach => (approach, consequence, APPROACH_SECONDS),
+            () => (now, consequence, WAITING_SECONDS + APPROACH_SECONDS - spent),
+        };
+        let needed = (goal - start) / 1e6 / seconds.max(FRAME);
         if needed > usual.factor {
             Speed { factor: needed, until_us: goal }
         } else {
@@ -165,15 +173,21 @@ impl Hurry {
         }
     }
 
+    /// Returns the seconds that are left to reach the next stop after the time `at`, or infinity without one.
+    pub fn seconds_to_deadline(&self, at: Micros) -> f64 {
+        let has_stop = self.stops.first().is_some_and(|stop| at < *stop);
+        if has_stop { DEADLINE_SECONDS - (self.seconds - self.departed_at_seconds) } else { f64::INFINITY }
+    }
+
     /// Whether there are messages to slow down for, but only from nodes that can't achieve anything.
-    fn are_flights_in_vain(&self, timeline: &Timeline) -> bool {
+    fn are_flights_in_vain(&self, timeline: &Timeline, at: Micros) -> bool {
         let Some(status) = &self.status else { return false };
         let is_stuck = |node: NodeId| {
             status.state == ServiceState::Blocked
                 || status.unserved.contains(node)
                 || is_on_failing_side(status, node)
         };
-        let mut flights = notable_flights(timeline.trace(), timeline.current_instant().at).peekable();
+        let mut flights = notable_flights(timeline.trace(), at).peekable();
         flights.peek().is_some() && flights.all(|message| is_stuck(message.name.from))
     }
 }

@@ -4,7 +4,6 @@
 mod consequence;
 mod cues;
 mod hurry;
-mod key_moment;
 mod speed;
 mod stop_reason;
 mod wait;
@@ -20,7 +19,6 @@ use super::slices::EVENTS_BETWEEN_CHECKS;
 use super::timeline::Timeline;
 use crate::lab::Playhead;
 use hurry::Hurry;
-use key_moment::KeyMoment;
 use netsplit_sim::{Input, Micros, ServiceState, Status, StoryRecord, When};
 use std::rc::Rc;
 
@@ -35,6 +33,12 @@ const TICK_EVENTS_MIN: u64 = 20;
 const TICK_SHARE: f64 = 0.36;
 /// The shortest frame time to assume, in seconds, so that a faster display doesn't shrink a tick's budget.
 const FRAME_MIN: f64 = 1.0 / 60.0;
+/// Each second of playback earns this many seconds by which it can later be delayed for a sentence.
+const SPARE_SECONDS_PER_SECOND: f64 = 0.45;
+/// The most spare seconds that can be saved up, or owed after a long sentence.
+const SPARE_SECONDS_MAX: f64 = 3.0;
+/// Playback is hurrying through a wait if more than this many mean delays pass in a second.
+const HURRIED_MEAN_DELAYS_PER_SECOND: f64 = 4.0;
 
 /// An instant at which playback must pause, and the reason.
 pub(super) type Stop = (When, StopReason);
@@ -53,8 +57,10 @@ pub struct Pace {
     cues: Cues,
     /// The condition that will pause playback, if any.
     wait: Option<WaitCondition>,
-    /// This is `None` from a jump of the playhead until the next tick.
-    key_moment: Option<KeyMoment>,
+    /// The speed that the narrator allowed in the last tick, in simulated seconds per real second.
+    speed_limit: f64,
+    /// See [`Pace::spare_seconds`].
+    spare_seconds: f64,
     hurry: Hurry,
     /// The maximum number of events in the next tick.
     event_budget: u64,
@@ -75,7 +81,8 @@ impl Pace {
             follows_reader: false,
             cues: Cues::None,
             wait: None,
-            key_moment: None,
+            speed_limit: f64::INFINITY,
+            spare_seconds: 0.0,
             hurry: Hurry::default(),
             event_budget: TICK_EVENTS,
             is_throttled: false,
@@ -110,7 +117,20 @@ impl Pace {
 
     /// Returns the current speed, in simulated seconds per real second.
     pub fn speed(&self) -> f64 {
+        self.usual_speed().min(self.speed_limit)
+    }
+
+    /// Returns the speed that playback would have if it waited for no sentence.
+    pub(super) fn usual_speed(&self) -> f64 {
         self.speed * self.haste
+    }
+
+    /// Whether the automatic speed is hurrying through a wait, too fast for a message to be followed.
+    pub fn is_hurrying(&self, timeline: &Timeline) -> bool {
+        let mean_delays_per_second = self.speed() * 1e6 / speed::mean_delay(timeline.world());
+        self.is_playing
+            && self.mode == SpeedMode::Automatic
+            && mean_delays_per_second > HURRIED_MEAN_DELAYS_PER_SECOND
     }
 
     pub fn haste(&self) -> f64 {
@@ -172,7 +192,7 @@ impl Pace {
 
     /// Notes that the reader has just applied `input`.
     pub(super) fn after_action(&mut self, timeline: &Timeline, input: &Input) {
-        self.key_moment = Some(KeyMoment::default());
+        self.spare_seconds = SPARE_SECONDS_MAX;
         self.hurry.expect_consequence(timeline, input);
     }
 
@@ -184,7 +204,8 @@ impl Pace {
     /// Drops all plans, because the playhead has jumped.
     pub(super) fn after_jump(&mut self) {
         self.speed = 0.0;
-        self.key_moment = None;
+        self.speed_limit = f64::INFINITY;
+        self.spare_seconds = 0.0;
         self.hurry = Hurry::default();
     }
 
@@ -221,9 +242,6 @@ impl Pace {
             return Speed { factor, until_us };
         }
         self.cues.measure_tempo(timeline);
-        if self.follows_reader && self.key_moment.is_none() {
-            self.key_moment = Some(KeyMoment::plan(timeline, self.cues));
-        }
         let usual = self.cues.speed_at(timeline, timeline.playhead.time_us());
         self.hurry.plan(timeline, self.follows_reader);
         self.hurry.speed(timeline, usual)
@@ -243,26 +261,23 @@ impl Pace {
         }
     }
 
-    /// Eases the speed towards `wish`, and returns the time (µs) that a tick of `seconds` should reach.
-    /// `hold` is given that time and the tick's length with haste, and can choose an earlier time.
+    /// Eases the speed towards `wish`, and returns the time (µs) that a tick of `seconds` should reach without
+    /// exceeding the narrator's `limit`.
     pub(super) fn target_time_us(
         &mut self,
         timeline: &Timeline,
         wish: Speed,
+        limit: Speed,
         seconds: f64,
-        hold: impl FnOnce(&Pace, f64, f64) -> f64,
     ) -> f64 {
-        let seconds = seconds * self.haste;
-        self.speed = speed::ease_speed(self.speed, wish.factor, seconds);
+        self.speed = speed::ease_speed(self.speed, wish.factor, seconds * self.haste);
+        self.speed_limit = limit.factor;
+        let usual = self.usual_speed();
+        let played = if limit.factor < usual { seconds * limit.factor / usual } else { seconds };
+        let earned = played * SPARE_SECONDS_PER_SECOND - (seconds - played);
+        self.spare_seconds = (self.spare_seconds + earned).clamp(-SPARE_SECONDS_MAX, SPARE_SECONDS_MAX);
         let now = timeline.playhead.time_us();
-        let target = wish.time_after(now, seconds, self.speed);
-        let held = hold(self, target, seconds).max(now);
-        if held < target
-            && let Some(key_moment) = &mut self.key_moment
-        {
-            key_moment.spend(seconds * (target - held) / (target - now));
-        }
-        held
+        wish.time_after(now, seconds, self.speed()).min(limit.until_us.max(now))
     }
 
     /// Records up to the time `target` (µs), and returns the first stop on the way.
@@ -311,8 +326,7 @@ impl Pace {
         service: impl FnOnce(&Timeline, &Pace) -> Rc<Status>,
     ) {
         // A fixed speed never hurries, so it can do without the forecast.
-        let can_hurry = self.follows_reader && self.mode == SpeedMode::Automatic;
-        if self.hurry.count_seconds(timeline, seconds) && can_hurry {
+        if self.hurry.count_seconds(timeline, seconds) && self.waits_for_reader() {
             let status = service(timeline, self);
             self.hurry.reconsider(timeline, status);
         }
@@ -326,28 +340,46 @@ impl Pace {
 
 /// What the narrator needs to know.
 impl Pace {
-    /// Whether the picture can be held for a sentence at time `at`.
-    pub(super) fn can_hold_at(&self, at: Micros) -> bool {
-        self.follows_reader
-            && self.mode == SpeedMode::Automatic
-            && self.key_moment.unwrap_or_default().allows_holding_at(at)
+    /// Whether playback slows down until a sentence has been read.
+    pub(super) fn waits_for_reader(&self) -> bool {
+        self.follows_reader && self.mode == SpeedMode::Automatic
     }
 
-    /// Whether the picture can be held for a milestone without putting off the consequence of the reader's action.
-    pub(super) fn can_hold_for(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
-        !self.hurry.is_leftover(timeline.trace(), told)
+    /// Whether playback can wait for a milestone without putting off the consequence of the reader's action.
+    pub(super) fn waits_for_milestone(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
+        self.waits_for_reader()
+            && !self.hurry.is_leftover(timeline.trace(), told)
             && !self.hurry.is_old_news(told)
-            && self.can_hold_at(told.when.at)
             && !self.hurry.hurries_past(told.when.at)
     }
 
+    /// Returns by how many seconds playback can be delayed for a sentence that could be skipped. It has to earn
+    /// them, so such sentences never make a run much longer.
+    pub(super) fn spare_seconds(&self) -> f64 {
+        if self.waits_for_reader() && self.haste <= 1.0 { self.spare_seconds.max(0.0) } else { 0.0 }
+    }
+
+    /// Returns within how many seconds the consequence of the reader's action has to be shown, or infinity.
+    pub(super) fn seconds_to_deadline(&self, timeline: &Timeline) -> f64 {
+        self.hurry.seconds_to_deadline(timeline.current_instant().at)
+    }
+
+    /// Estimates the seconds that playback needs to reach the time `at`, if it waits for no sentence. The result is at
+    /// most `most`.
+    pub(super) fn seconds_until(&self, timeline: &Timeline, at: Micros, most: f64) -> f64 {
+        let now = timeline.playhead.time_us();
+        if timeline.lab().runs_in_bursts() {
+            return ((at as f64 - now) / 1e6 / self.speed()).min(most);
+        }
+        let speed_at = |time| self.hurry.foreseen_speed(timeline, time, self.cues.speed_at(timeline, time));
+        speed::seconds_between(speed_at, now, at as f64, most * self.haste) / self.haste
+    }
+
     /// Whether the picture and the status have moved on from a line, because it is left over from before the
-    /// reader's action or because playback hurried past it a while ago.
+    /// reader's action or because whatever its event sent has arrived.
     pub(super) fn has_left_behind(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
-        let recent =
-            timeline.current_instant().at.saturating_sub(timeline.world().network_config().delay_max);
-        self.hurry.is_leftover(timeline.trace(), told)
-            || told.when.at < recent && self.hurry.hurries_past(told.when.at)
+        let delay = timeline.world().network_config().delay_max;
+        self.hurry.is_leftover(timeline.trace(), told) || told.when.at + delay < timeline.current_instant().at
     }
 }
 

@@ -139,26 +139,36 @@ pub(super) fn notable_flights(trace: &Trace, at: Micros) -> impl Iterator<Item =
 
 /// Iterates over the simulated times (µs) that playback from `from` to `to` would show, one per [`FRAME`].
 pub fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl Iterator<Item = f64> {
-    frames_at(move |time| automatic_speed_at(trace, world, time), from, to)
-}
-
-/// Like [`frames`], but `speed_at` chooses the speed.
-pub(super) fn frames_at(
-    speed_at: impl Fn(f64) -> Speed,
-    from: Micros,
-    to: Micros,
-) -> impl Iterator<Item = f64> {
     let mut factor = 0.0;
     let next = move |time: &f64| {
-        let wish = speed_at(*time);
+        let wish = automatic_speed_at(trace, world, *time);
         factor = ease_speed(factor, wish.factor, FRAME);
         Some(wish.time_after(*time, FRAME, factor))
     };
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
 }
 
+/// Estimates the seconds that playback takes between two times (µs), up to `most`. It is much coarser than
+/// [`frames`], because the narrator asks about nearly every line.
+pub(super) fn seconds_between(speed_at: impl Fn(f64) -> Speed, from: f64, to: f64, most: f64) -> f64 {
+    const STEP_SECONDS: f64 = 0.2;
+    const STEPS_MAX: usize = 60;
+    let mut time = from;
+    let mut seconds = 0.0;
+    for _ in 0..STEPS_MAX {
+        if time >= to || seconds >= most {
+            break;
+        }
+        let speed = speed_at(time);
+        let next = speed.time_after(time, STEP_SECONDS, speed.factor).min(to);
+        seconds += (next - time) / 1e6 / speed.factor;
+        time = next;
+    }
+    seconds.min(most)
+}
+
 /// Returns the time at which the first notable message after `at` is sent, if one has been recorded.
-pub(super) fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
+fn next_notable(trace: &Trace, at: Micros) -> Option<Micros> {
     let first = netsplit_sim::first_index_where(trace.messages.len(), |i| {
         trace.messages.get(i).is_some_and(|message| message.sent > at)
     });
@@ -201,8 +211,15 @@ mod tests {
 
     #[test]
     fn a_frame_stops_where_the_speed_must_be_chosen_again() {
+        let speed = Speed { factor: 1.0, until_us: 500.0 };
+        assert_eq!(speed.time_after(0.0, FRAME, speed.factor), 500.0);
+    }
+
+    #[test]
+    fn an_estimate_follows_each_change_of_speed() {
         let speed_at =
-            |time| if time < 500.0 { Speed { factor: 1.0, until_us: 500.0 } } else { Speed::steady(1.0) };
-        assert_eq!(frames_at(speed_at, 0, 1_000).collect::<Vec<_>>(), [0.0, 500.0]);
+            |time| if time < 1e6 { Speed { factor: 4.0, until_us: 1e6 } } else { Speed::steady(1.0) };
+        assert!((seconds_between(speed_at, 0.0, 2e6, 9.0) - 1.25).abs() < 1e-9);
+        assert_eq!(seconds_between(speed_at, 0.0, 2e6, 1.0), 1.0);
     }
 }

@@ -3,7 +3,7 @@
 use super::branch::Branch;
 use super::replay::Replay;
 use crate::player::slices::{EVENTS_BETWEEN_CHECKS, is_slice_over};
-use netsplit_sim::{Frame, MS, Picture, When};
+use netsplit_sim::{Frame, Picture, When};
 use std::cell::{Cell, OnceCell, RefCell};
 use std::rc::Rc;
 
@@ -78,15 +78,13 @@ impl Playhead {
         self.picture.get_or_init(|| self.shown.world.picture().map(Rc::new)).clone()
     }
 
-    /// Returns the picture as it was one message delay ago. The stage highlights what has changed since, which
-    /// makes a highlight depend on the instant alone and not on how the reader got there.
-    pub(crate) fn earlier_picture(&self, branch: &Branch) -> Option<Rc<Picture>> {
+    /// Returns the picture as it was at an instant shortly before the playhead. The stage highlights what has changed
+    /// since.
+    pub(crate) fn earlier_picture(&self, branch: &Branch, then: When) -> Option<Rc<Picture>> {
         if branch.has_slow_replays() {
             return None;
         }
         let now = self.shown.when();
-        let delay = self.shown.world.network_config().delay_max.max(MS);
-        let then = When::after_all_events_at(now.at.checked_sub(delay)?);
         let snapshot = branch.snapshots.last(|snapshot| snapshot.world.when() <= then);
         let mut trailing = self.trailing.borrow_mut();
         trailing.take_if(|it| !(snapshot.world.when()..=then).contains(&it.replay.when()));

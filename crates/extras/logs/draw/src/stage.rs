@@ -104,7 +104,7 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Markup {
         };
         messages.circle(route.aside(2.5).at(0.1 + 0.8 * share), 5.0, ("mote solid", "tone-follow"));
     }
-    let cards = cards(&picture, &layout, &frame, &names, None, 0.0, false);
+    let cards = cards(&picture, &layout, &frame, &names, &|_| None, 0.0, false);
     let cards =
         cards.iter().zip(&frame.nodes).filter_map(|(drawn, node)| Some(card(drawn.as_ref()?, node.health)));
     Element::new("g")

@@ -6,6 +6,7 @@ use netsplit_catalogue::labs;
 use netsplit_draw::numbers::{fixed, px};
 use netsplit_draw::stage::drawing::Stage;
 use netsplit_draw::stage::explain::{Explanation, Marks, Words};
+use netsplit_draw::stage::messages::tokens::LabelHistory;
 use netsplit_draw::stage::primitives::geometry::{Point, path};
 use netsplit_draw::stage::primitives::measures::{HAIR, PADDING, SMALL_CORNER};
 use netsplit_sim::NodeId;
@@ -84,7 +85,7 @@ impl Tip {
         let marks = if let Some(grid) = &scene.grid {
             Marks::of_swarm(&stage, grid, glossary)
         } else {
-            drawing = stage.draw_with(scene.figures);
+            drawing = stage.draw_with(scene.figures, LabelHistory::default());
             Marks::of_cards(&stage, &drawing, glossary)
         };
         let at = |point: Point, reach: f64| {

@@ -1,13 +1,12 @@
 //! Draws what a message carries: cells or a vector clock.
 
-use super::labels::{FADE_SHARE, Label};
+use super::labels::{Label, Placement};
 use super::room::Placer;
 use super::words::{MUTED, TONED};
 use super::{COMPARED_MAX, Wanted};
 use crate::numbers::within;
 use crate::stage::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use crate::stage::primitives::geometry::Rect;
-use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::{Shapes, tone_class};
 use crate::stage::route::APPROACH;
 use netsplit_sim::Cell;
@@ -23,15 +22,16 @@ impl<'a> Placer<'a> {
     /// or have no room show the kind of their message.
     pub(super) fn cargo(&mut self, wanted: &'a Wanted, mark: Rect, carried: &[Cell]) {
         let kind = wanted.flight.face.kind;
-        let turn = self.turn(wanted, 1.0, &|label| label.is_beside && label.wanted.flight.face.kind == kind);
-        // Cells cross the cards at either end too quickly to be read, so they fade in once they are out.
-        let since = |share: f64| (share - APPROACH) / FADE_SHARE;
-        let (most, turn) = match wanted.slot {
-            Some(_) if wanted.is_chosen || wanted.flight.held => (1.0, turn),
-            Some(_) => (since(wanted.flight.progress), turn.min(since(1.0 - wanted.flight.progress))),
-            None => (self.copys_turn(wanted), turn),
+        let is_first =
+            self.has_turn(wanted, 1, &|label| label.is_beside && label.wanted.flight.face.kind == kind);
+        // Cells cross the cards at either end too quickly to be read, so they appear once they are out.
+        let progress = wanted.flight.progress;
+        let (has_turn, has_words) = match wanted.slot {
+            Some(_) if wanted.is_chosen || wanted.flight.held => (true, is_first),
+            Some(_) => (progress > APPROACH, is_first && progress < 1.0 - APPROACH),
+            None => (self.has_copys_turn(wanted), is_first),
         };
-        if most <= 0.0 && wanted.slot.is_none() {
+        if !has_turn && wanted.slot.is_none() && !self.keeps_any(wanted) {
             return;
         }
         let as_in_log = |one: &Cell| {
@@ -43,23 +43,25 @@ impl<'a> Placer<'a> {
         };
         let first_few: Vec<Cell> = carried.iter().take(CELLS_MAX).map(as_in_log).collect();
         let cells = self.cells(wanted, &first_few);
-        let shown = cells.map(|label| self.add(label, most));
+        let has_room = cells.is_some();
+        let shown = cells.and_then(|label| self.add(label, has_turn));
         let (text, style) = match &carried[0].note {
             _ if wanted.is_minor() && !wanted.is_chosen => return,
             Some(note) => (&note.text[..], note.tone.map_or(TONED, |tone| ("toned halo", tone_class(tone)))),
-            None if wanted.is_chosen || wanted.slot.is_some() || shown.is_none() => (kind.text(), MUTED),
+            None if wanted.is_chosen || wanted.slot.is_some() || !has_room => (kind.text(), MUTED),
             None => return,
         };
-        let (place, strength) = shown.unwrap_or((mark, 1.0));
-        self.beside(wanted, place, text, style, turn.min(strength));
+        self.beside(wanted, shown.unwrap_or(mark), text, style, has_words && (shown.is_some() || !has_room));
     }
 
-    /// Shows a clock, if there is room. Returns its place and strength.
-    pub(super) fn clock(&mut self, wanted: &'a Wanted, entries: &[u32]) -> Option<(Rect, f64)> {
-        let most =
-            if wanted.is_chosen { 1.0 } else { self.vacancies(COMPARED_MAX, &|label| !label.is_beside) };
-        let size = (most > 0.0).then(|| (clock_width(entries) + 4.0, 25.0))?;
-        let (place, strength) = self.on_route(wanted, size)?;
+    /// Shows a clock if there is room, and then returns its place.
+    pub(super) fn clock(&mut self, wanted: &'a Wanted, entries: &[u32]) -> Option<Rect> {
+        let has_turn = wanted.is_chosen || self.has_vacancy(COMPARED_MAX, &|label| !label.is_beside);
+        if !has_turn && !self.keeps(wanted, false) {
+            return None;
+        }
+        let placement = self.on_route(wanted, (clock_width(entries) + 4.0, 25.0))?;
+        let place = placement.place;
         let mut shapes = Shapes::default();
         shapes.rect(place, 6.0, ("outlined", ""));
         clock_cells(&mut shapes, &[], entries, &[], Rect::around(place.middle(), place.width - 4.0, 22.0));
@@ -67,7 +69,7 @@ impl<'a> Placer<'a> {
             let cells = std::mem::take(&mut shapes);
             shapes.group(vec![("data-carried-clock", String::new())], cells);
         }
-        Some(self.add(Label { wanted, place, shapes, strength, is_beside: false }, most))
+        self.add(Label { wanted, placement, shapes, is_beside: false }, has_turn)
     }
 
     fn cells(&self, wanted: &'a Wanted, shown: &[Cell]) -> Option<Label<'a>> {
@@ -79,15 +81,12 @@ impl<'a> Placer<'a> {
         };
         let width = shown.iter().map(|one| size(one).0 + CELL_GAP).sum::<f64>() - CELL_GAP;
         let (first, height) = size(&shown[0]);
-        let free = self.on_route(wanted, (width, height));
-        let (place, strength) = match wanted.slot {
-            Some(_) if !wanted.is_waiting => self.landing(
-                Rect { width, ..Rect::around(wanted.flight.message_dot.at, first, height) },
-                wanted,
-                free,
-            ),
-            _ => free?,
+        let exact = Rect { width, ..Rect::around(wanted.flight.message_dot.at, first, height) };
+        let placement = match wanted.slot {
+            Some(_) if !wanted.is_waiting => self.landing(exact, wanted)?.into(),
+            _ => self.on_route(wanted, (width, height))?,
         };
+        let Placement { place, .. } = placement;
         let mut x = place.at.x;
         let mut tiles = Shapes::default();
         let mut shapes = Shapes::default();
@@ -101,16 +100,19 @@ impl<'a> Placer<'a> {
             return None;
         }
         shapes.group(vec![("class", "carried".to_owned())], tiles);
-        Some(Label { wanted, place, shapes, strength, is_beside: false })
+        Some(Label { wanted, placement, shapes, is_beside: false })
     }
 
-    /// Eases cells from their `free` place between the cards to their `exact` one as the message enters a card.
-    /// They fade where they pass over text.
-    fn landing(&self, exact: Rect, wanted: &Wanted, free: Option<(Rect, f64)>) -> (Rect, f64) {
+    /// Returns the place of cells that travel from log to log. Moving cells keep to their `exact` place, all the way
+    /// into their slot. In a still picture, they step aside between the cards, and never cover text.
+    fn landing(&self, exact: Rect, wanted: &Wanted) -> Option<Rect> {
+        if !self.is_still {
+            return Some(exact.pushed_into(&self.stage, 0.0));
+        }
         let depth = -Rect::around(wanted.flight.message_dot.at, 0.0, 0.0).gap_to_any(self.solids);
         let pull = within(depth / CELL_HEIGHT, 0.0, 1.0);
-        let (free, strength) = free.unwrap_or((exact, 1.0));
+        let free = self.on_route(wanted, (exact.width, exact.height)).map_or(exact, |free| free.place);
         let place = free.towards(&exact, pull).pushed_into(&self.stage, 0.0);
-        (place, strength.max(pull).min((place.gap_to_any(&self.texts) + 1.0) / GAP))
+        (place.gap_to_any(&self.texts) > 0.0).then_some(place)
     }
 }

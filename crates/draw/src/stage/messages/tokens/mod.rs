@@ -1,45 +1,48 @@
 //! Draws messages in flight: as the cells that they deliver, as pills with their names, or as dots.
 //!
-//! Every message has a mark. Labels are placed in one pass, by importance, and none changes an earlier one. A
-//! message's route alone decides the form and the place of its label, and other messages can only make that label
-//! fade, so that nothing jumps from one frame to the next.
+//! Every message has a mark. Labels are placed in one pass, by importance, and none changes an earlier one. While a
+//! run plays, a label that has appeared keeps its form and stays until its message arrives, so that nothing flickers.
 
 mod cargo;
+mod history;
 mod labels;
 mod room;
 mod track;
 mod waiting;
 mod words;
 
-use super::in_flight::Flight;
+use super::in_flight::{Emphasis, Flight};
 use crate::class::class;
 use crate::numbers::number;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, MARK, PADDING};
 use crate::stage::primitives::shape::{Shape, Shapes, hue, tone_class};
-use labels::{FADE_SHARE, FAINT, Label};
+pub use history::{LabelHistory, LabelId};
+use labels::Label;
 use netsplit_sim::{MessageRole, PayloadContent, sorted_indices};
 pub use room::Placer;
 use words::{TONED, loss_words};
 
-/// The same for a minor message. Without its outline, it is still 10 px wide.
+/// The width of a minor message's mark, in px. Without its outline, it is still 10 px wide.
 const MINOR_MARK: f64 = 11.0;
 /// The most labels at the same time, on a wide and on a narrow stage.
-const LABELS_MAX: Limit = Limit { wide: 7.0, narrow: 5.0 };
+const LABELS_MAX: Limit<usize> = Limit { wide: 7, narrow: 5 };
 /// The most of them that are alike.
-const COPIES_MAX: Limit = Limit { wide: 4.0, narrow: 2.0 };
+const COPIES_MAX: Limit<usize> = Limit { wide: 4, narrow: 2 };
 /// The most vector clocks on messages.
-const COMPARED_MAX: f64 = 5.0;
+const COMPARED_MAX: usize = 5;
 /// The most messages for whose labels room is sought.
 const TRIED_MAX: usize = 24;
 /// Messages that are less than this fraction of their route apart compete for the same room.
 const CLOSE_SHARE: f64 = 0.1;
+/// The opacity to which a lost message fades.
+const FAINT: f64 = 0.25;
 
 /// A limit that depends on the width of the stage.
 #[derive(Clone, Copy)]
-struct Limit {
-    wide: f64,
-    narrow: f64,
+struct Limit<T> {
+    wide: T,
+    narrow: T,
 }
 
 /// A message as it is drawn.
@@ -85,16 +88,11 @@ impl Wanted<'_> {
         if let PayloadContent::Text(text) = self.content { text } else { &self.flight.label }
     }
 
-    /// Returns whether the message is still on its way, and worth following.
-    pub fn is_notable(&self) -> bool {
-        !self.is_minor() && !self.flight.message_dot.gone
-    }
-
     fn is_minor(&self) -> bool {
         self.flight.face.routine || *self.content == PayloadContent::Dot
     }
 
-    /// Returns whether the label moves out of the way of others instead of fading, because the reader has to compare them.
+    /// Returns whether the label moves out of the way of others instead of giving up, because the reader has to compare them.
     fn dodges(&self) -> bool {
         self.flight.held || self.flight.has_own_line || self.has_vector()
     }
@@ -116,10 +114,15 @@ impl Wanted<'_> {
         if held || has_own_line || message_dot.gone { message_dot.share } else { part * last_share }
     }
 
-    /// Returns how long the message will still be shown, in multiples of the time that a fade takes.
-    fn time_left(&self) -> f64 {
+    /// Returns the part of its time on the stage that the message has spent in its present state, flying or lost.
+    fn age(&self) -> f64 {
         let flight = self.flight;
-        (if flight.message_dot.gone { flight.message_dot.left } else { 1.0 - flight.progress }) / FADE_SHARE
+        if flight.message_dot.gone { 1.0 - flight.message_dot.left } else { flight.progress }
+    }
+
+    fn label_id(&self, is_beside: bool) -> LabelId {
+        let flight = self.flight;
+        LabelId { message: flight.number, due: flight.due, is_beside, is_loss: flight.message_dot.gone }
     }
 
     /// Returns whether two messages would show the same.
@@ -132,30 +135,39 @@ impl Wanted<'_> {
 }
 
 impl<'a> Placer<'a> {
-    /// Returns one token per message, in the same order.
-    pub fn tokens(mut self, wanted: &'a [Wanted], can_name: &dyn Fn(&Wanted) -> bool) -> Vec<Token> {
+    /// Returns one token per message, in the same order, and the labels that they show.
+    pub fn tokens(
+        mut self,
+        wanted: &'a [Wanted],
+        can_name: &dyn Fn(&Wanted) -> bool,
+    ) -> (Vec<Token>, Vec<LabelId>) {
         let mut tokens: Vec<Token> = wanted.iter().map(|one| bare(one, one.flight.message_dot.at)).collect();
-        let mut owners = Vec::new();
         let mut order = by_importance(wanted);
         order.retain(|nth| wanted[*nth].carries_cells() || can_name(&wanted[*nth]));
+        // A new label has to keep clear of those that stay, so they go first.
+        let (kept, new): (Vec<usize>, Vec<usize>) =
+            order.iter().partition(|nth| self.keeps_any(&wanted[**nth]));
+        let mut order = [kept, new].concat();
         order.truncate(TRIED_MAX);
         if self.is_still && self.has_channels {
             put_followers_first(&mut order, wanted);
         }
         for nth in order {
             self.label(&wanted[nth], tokens[nth].bounds);
-            owners.resize(self.labels.len(), nth);
         }
         self.spread_marks(wanted, &mut tokens);
         for (nth, one) in wanted.iter().enumerate().filter(|(_, one)| one.is_waiting && one.is_pointed_at) {
-            if can_name(one) && !self.labels.iter().any(|label| label.shows(one)) {
+            if can_name(one) && !self.labels.iter().any(|label| label.belongs_to(one)) {
                 self.name_in_place(one, &mut tokens[nth]);
             }
         }
-        for (label, nth) in self.labels.into_iter().zip(owners) {
-            label.add_to(&mut tokens[nth]);
+        let shown = self.labels.iter().map(|label| label.wanted.label_id(label.is_beside)).collect();
+        for label in self.labels {
+            if let Some(nth) = wanted.iter().position(|one| label.belongs_to(one)) {
+                label.add_to(&mut tokens[nth]);
+            }
         }
-        tokens
+        (tokens, shown)
     }
 
     fn label(&mut self, wanted: &'a Wanted, mark: Rect) {
@@ -174,55 +186,72 @@ impl<'a> Placer<'a> {
                     mark,
                     &words,
                     ("toned halo", "tone-bad"),
-                    self.turn(wanted, 1.0, &is_repeat),
+                    self.has_turn(wanted, 1, &is_repeat),
                 );
             }
-        } else if let Some((place, strength)) =
-            wanted.clock.as_ref().and_then(|clock| self.clock(wanted, clock))
-        {
-            if !is_minor {
-                let turn = self.turn(wanted, 1.0, &|label| label.is_beside && wanted.is_like(label.wanted));
-                self.beside(wanted, place, wanted.name(), TONED, turn.min(strength));
+        } else if let Some(clock) = &wanted.clock {
+            // Words that were shown in place of a clock would have to make way for it later.
+            match self.clock(wanted, clock) {
+                Some(place) if !is_minor => {
+                    let is_alike = |label: &Label| label.is_beside && wanted.is_like(label.wanted);
+                    self.beside(wanted, place, wanted.name(), TONED, self.has_turn(wanted, 1, &is_alike));
+                }
+                None if self.is_still => self.content(wanted, mark),
+                _ => {}
             }
         } else {
-            match wanted.content {
-                PayloadContent::Cells(carried) if !carried.is_empty() => self.cargo(wanted, mark, carried),
-                PayloadContent::VectorClock(entries) => _ = self.clock(wanted, entries),
-                _ if is_minor => self.aside(wanted, mark),
-                _ => match self.copys_turn(wanted) {
-                    turn if turn > 0.0 => self.name(wanted, mark, turn),
-                    _ => {}
-                },
+            self.content(wanted, mark);
+        }
+    }
+
+    fn content(&mut self, wanted: &'a Wanted, mark: Rect) {
+        match wanted.content {
+            PayloadContent::Cells(carried) if !carried.is_empty() => self.cargo(wanted, mark, carried),
+            PayloadContent::VectorClock(entries) => _ = self.clock(wanted, entries),
+            _ if wanted.is_minor() && !wanted.is_chosen && !self.keeps(wanted, false) => {
+                self.aside(wanted, mark)
+            }
+            _ => {
+                let has_turn = self.has_copys_turn(wanted);
+                if has_turn || self.keeps_any(wanted) {
+                    self.name(wanted, mark, has_turn);
+                }
             }
         }
     }
 
     /// Picks the limit for a wide or for a narrow stage.
-    fn limit(&self, limit: Limit) -> f64 {
+    fn limit<T>(&self, limit: Limit<T>) -> T {
         if self.is_narrow() { limit.narrow } else { limit.wide }
     }
 
-    /// Returns how strong a message's label can be, if only `most` labels that are alike can show.
-    fn turn(&self, wanted: &Wanted, most: f64, is_alike: &dyn Fn(&Label) -> bool) -> f64 {
-        if wanted.flight.dim && !wanted.is_chosen && !matches!(wanted.content, PayloadContent::Cells(_)) {
-            0.0
-        } else if wanted.is_chosen || wanted.flight.has_own_line {
-            1.0
+    /// Returns whether a message can get a label, if only `most` labels that are alike can show.
+    fn has_turn(&self, wanted: &Wanted, most: usize, is_alike: &dyn Fn(&Label) -> bool) -> bool {
+        let flight = wanted.flight;
+        if flight.dim && !wanted.is_chosen && !matches!(wanted.content, PayloadContent::Cells(_)) {
+            false
+        } else if wanted.is_chosen || flight.has_own_line {
+            true
+        } else if flight.emphasis == Emphasis::Subject {
+            self.has_vacancy(most, &|label| {
+                label.wanted.flight.emphasis == Emphasis::Subject && is_alike(label)
+            })
         } else {
-            let in_all = self.vacancies(self.limit(LABELS_MAX), &|label| label.wanted.slot.is_none());
-            self.vacancies(most, is_alike).min(in_all)
+            self.has_vacancy(most, is_alike)
+                && self.has_vacancy(self.limit(LABELS_MAX), &|label| label.wanted.slot.is_none())
         }
     }
 
-    /// Like [`Placer::turn`], among the copies of a message.
-    fn copys_turn(&self, wanted: &Wanted) -> f64 {
+    /// Like [`Placer::has_turn`], among the copies of a message.
+    fn has_copys_turn(&self, wanted: &Wanted) -> bool {
+        let is_receding = wanted.flight.emphasis == Emphasis::Receding;
         let most = match () {
             // Each receiver compares a cell's vector with its own, so the reader needs to see every copy.
             () if wanted.has_vector() => COMPARED_MAX,
-            () if self.is_terse || wanted.is_minor() || wanted.is_blocked => 1.0,
+            () if self.is_terse || wanted.is_minor() || wanted.is_blocked || is_receding => 1,
             () => self.limit(COPIES_MAX),
         };
-        self.turn(wanted, most, &|label| wanted.is_like(label.wanted))
+        self.has_turn(wanted, most, &|label| wanted.is_like(label.wanted))
     }
 }
 
@@ -268,6 +297,7 @@ fn rank(wanted: &Wanted) -> u64 {
     let age = (flight.sent_by << 28).saturating_sub(if flight.held { 0 } else { flight.due });
     let (class, order) = match () {
         () if wanted.is_chosen => (0, 0),
+        () if flight.emphasis == Emphasis::Subject => (0, age),
         () if wanted.carries_cells() => (1, age),
         // In a stream, the oldest and the newest message change all the time, but the roundest number lasts.
         () if wanted.is_minor() => (4, flight.number.reverse_bits() >> 4),
@@ -291,19 +321,19 @@ fn bare(wanted: &Wanted, at: Point) -> Token {
         PayloadContent::Cells(carried) if !carried.is_empty() => {
             shapes.rect(bounds, HAIR, ("cell small", carried[0].hue.map_or("", hue)));
         }
-        _ => mark(&mut shapes, face.form, at, width),
+        _ => mark(&mut shapes, face.form, at, width, ""),
     }
     Token { bounds, shapes }
 }
 
 /// Draws a request as a disc, a reply as a diamond and a rejection as a hollow diamond.
-fn mark(out: &mut Shapes, form: MessageRole, at: Point, width: f64) {
+fn mark(out: &mut Shapes, form: MessageRole, at: Point, width: f64, variant: &'static str) {
     /// A little wider than [`MARK`], because a diamond looks smaller than a disc.
     const DIAMOND: &str = "M-7.5 0L0 -7.5L7.5 0L0 7.5Z";
     match form {
-        MessageRole::Request => out.circle(at, width / 2.0, ("dot", "")),
-        MessageRole::Reply => out.icon(DIAMOND, at, width / MARK, ("dot", "")),
-        MessageRole::Rejection => out.icon(DIAMOND, at, width / MARK, ("dot hollow", "")),
+        MessageRole::Request => out.circle(at, width / 2.0, ("dot", variant)),
+        MessageRole::Reply => out.icon(DIAMOND, at, width / MARK, ("dot", variant)),
+        MessageRole::Rejection => out.icon(DIAMOND, at, width / MARK, ("dot hollow", variant)),
     }
 }
 
@@ -324,6 +354,8 @@ pub fn draw(
         dot.gone.then_some("gone"),
         is_selected.then_some("chosen"),
         is_readers.then_some("yours"),
+        (flight.emphasis == Emphasis::Subject).then_some("subject"),
+        (flight.emphasis == Emphasis::Receding).then_some("receding"),
         flight.dim.then_some("dimmed"),
     );
     let mut attributes = vec![

@@ -1,24 +1,29 @@
 //! Finds room for the labels of messages. A label follows a track along its message's route, and waits where the
 //! track is blocked. The track is chosen from the whole route, so it stays the same throughout the flight.
 
-use super::labels::{FADE, FADE_SHARE, FAINT, Label};
+use super::history::{LabelHistory, Past};
+use super::labels::{Label, Placement};
 use super::track::{Track, passage};
 use super::{Limit, Wanted};
-use crate::numbers::within;
-use crate::stage::messages::in_flight::ARROWHEAD;
-use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::messages::in_flight::{ARROWHEAD, Emphasis};
+use crate::stage::primitives::geometry::{Point, Rect, cheapest};
 use crate::stage::primitives::measures::{GAP, HAIR};
-use netsplit_sim::Micros;
 
 /// A stage is narrow if it is less wide than this, in px.
 const NARROW: f64 = 520.0;
 /// How far a label can be from where it belongs, on a wide and on a narrow stage, in px. Any further, it would
 /// seem to be another message.
-const REACH: Limit = Limit { wide: 80.0, narrow: 56.0 };
+const REACH: Limit<f64> = Limit { wide: 80.0, narrow: 56.0 };
 /// The parts of a flight at which a track is judged.
 const SAMPLES: [f64; 5] = [0.125, 0.25, 0.5, 0.75, 0.875];
-/// A label that passes an obstacle fades out and in again over this distance, in px.
-const PASSING_FADE: f64 = 3.0 * FADE;
+/// A track is chosen only if it keeps its label this much nearer than [`REACH`], in px.
+const REACH_MARGIN: f64 = 10.0;
+/// After this part of its flight, a message gets no label, because too little time is left to read it.
+const LATEST_START: f64 = 0.5;
+/// At how many future instants two labels are checked for a collision.
+const FORECASTS: u32 = 10;
+/// The least gap between two labels, in px.
+const CLEARANCE: f64 = 1.0;
 /// Words at a corner of their mark are pulled this far towards it, so that they clearly belong to it.
 const CORNER: f64 = 0.8;
 /// The directions in which words can stand beside a mark, best first.
@@ -49,51 +54,81 @@ pub struct Placer<'a> {
     /// Whether copies and minor messages stay marks: between lanes, whose arrows already group them, on a crowded
     /// stage, and for readers who prefer reduced motion.
     pub is_terse: bool,
-    /// Whether the run is paused, so that a label would stay half faded.
+    /// Whether the run is paused, so that labels only have to fit this instant.
     pub is_still: bool,
     /// Whether messages travel in channels, where the reader looks at their order.
     pub has_channels: bool,
-    /// When the last message that isn't minor arrives. No label waits for its place.
-    pub last_due: Micros,
+    pub history: &'a LabelHistory,
+    /// The time shown, in µs.
+    pub time_us: f64,
 }
 
 impl<'a> Placer<'a> {
-    /// Adds a label, no stronger than `most` or than the earlier labels allow. Returns its place and strength.
-    pub(super) fn add(&mut self, mut label: Label<'a>, most: f64) -> (Rect, f64) {
+    /// Adds a label if it can show, and then returns its place. While the run plays, a label is decided once: it
+    /// appears only if it is its turn and it will meet no other, and then it stays until its message arrives.
+    pub(super) fn add(&mut self, label: Label<'a>, has_turn: bool) -> Option<Rect> {
         let wanted = label.wanted;
-        let mut strength = label.strength.min(most).min(1.0);
-        for earlier in &self.labels {
-            let gap = earlier.place.gap_to(&label.place);
-            let is_own = earlier.wanted.flight.number == wanted.flight.number;
-            let clearance = if is_own || wanted.dodges() { gap } else { (gap + 1.0) / FADE };
-            strength = strength.min(clearance.max(-earlier.strength));
-        }
-        let is_last = wanted.is_notable() && wanted.flight.due == self.last_due;
-        label.strength = match () {
-            () if self.is_still && strength > FAINT => 1.0,
-            () if self.is_still => -1.0,
-            () if is_last || wanted.is_chosen || wanted.slot.is_some() => strength,
-            // A label gives up its place shortly before its message arrives, or the next one would appear abruptly.
-            () => strength.min(wanted.time_left() - 1.0),
+        let can_show = match self.past(wanted, label.is_beside) {
+            _ if self.is_still || wanted.flight.held => has_turn && self.is_clear(&label),
+            _ if wanted.is_chosen => true,
+            Past::Shown => true,
+            Past::Withdrawn => false,
+            // Cells have to be seen to land, and labels that dodge find their own way.
+            _ if wanted.slot.is_some() && !label.is_beside || wanted.dodges() => {
+                has_turn && self.is_clear(&label)
+            }
+            Past::NeverShown
+                if wanted.flight.emphasis != Emphasis::Subject && wanted.age() > LATEST_START =>
+            {
+                false
+            }
+            Past::NeverShown | Past::Unknown => has_turn && self.stays_clear(&label),
         };
-        let shown = (label.place, label.strength);
+        let place = can_show.then(|| label.place())?;
         self.labels.push(label);
-        shown
+        Some(place)
     }
 
-    /// Returns how many more labels of some sort can show, out of `most`. Those that are leaving count in part.
-    pub(super) fn vacancies(&self, most: f64, counts: &dyn Fn(&Label) -> bool) -> f64 {
-        let weight = |label: &Label| {
-            // A minor name that is hidden for a moment keeps its turn, or it would hop to another message.
-            let keeps_turn = label.wanted.is_minor() && label.is_beside && !self.is_still;
-            within(if keeps_turn { self.fade_in(label.wanted) } else { label.strength }, 0.0, 1.0)
-        };
-        most - self.labels.iter().filter(|label| counts(label)).map(weight).sum::<f64>()
+    fn past(&self, wanted: &Wanted, is_beside: bool) -> Past {
+        self.history.past(wanted.label_id(is_beside), self.time_us)
     }
 
-    /// Returns the strength of a label that fades in as its message sets out.
-    pub(super) fn fade_in(&self, wanted: &Wanted) -> f64 {
-        if self.is_still || wanted.flight.held { 1.0 } else { wanted.flight.progress / FADE_SHARE }
+    /// Returns whether a label has to stay, because the run is playing and the previous frame showed it.
+    pub(super) fn keeps(&self, wanted: &Wanted, is_beside: bool) -> bool {
+        !self.is_still && self.past(wanted, is_beside) == Past::Shown
+    }
+
+    pub(super) fn keeps_any(&self, wanted: &Wanted) -> bool {
+        self.keeps(wanted, false) || self.keeps(wanted, true)
+    }
+
+    /// Iterates over the labels that a new one has to keep away from. The subject's can pass over the others.
+    fn rivals(&self, label: &Label) -> impl Iterator<Item = &Label<'a>> {
+        let can_pass = !self.is_still && label.wanted.flight.emphasis == Emphasis::Subject;
+        self.labels.iter().filter(move |other| !can_pass || other.wanted.flight.emphasis == Emphasis::Subject)
+    }
+
+    fn is_clear(&self, label: &Label) -> bool {
+        self.rivals(label).all(|other| other.place().gap_to(&label.place()) > CLEARANCE)
+    }
+
+    fn stays_clear(&self, label: &Label) -> bool {
+        let mut others = self.rivals(label).filter(|other| !other.belongs_to(label.wanted));
+        self.is_clear(label) && !others.any(|other| self.will_meet(label, other))
+    }
+
+    fn will_meet(&self, one: &Label, other: &Label) -> bool {
+        let [rest, others_rest] =
+            [one, other].map(|it| (it.wanted.flight.due as f64 - self.time_us).max(1.0));
+        (1..=FORECASTS).any(|nth| {
+            let ahead = rest.min(others_rest) * f64::from(nth) / f64::from(FORECASTS);
+            one.place_after(ahead / rest).gap_to(&other.place_after(ahead / others_rest)) <= CLEARANCE
+        })
+    }
+
+    /// Returns whether fewer than `most` labels of some sort are shown.
+    pub(super) fn has_vacancy(&self, most: usize, counts: &dyn Fn(&Label) -> bool) -> bool {
+        self.labels.iter().filter(|label| counts(label)).count() < most
     }
 
     pub(super) fn is_narrow(&self) -> bool {
@@ -117,46 +152,38 @@ impl<'a> Placer<'a> {
         }
         if wanted.dodges() {
             self.avoid_labels(&mut track);
+        } else if !self.is_still {
+            track.keep_longest_stretch();
         }
         track
     }
 
     fn avoid_labels(&self, track: &mut Track) {
-        for label in self.labels.iter().filter(|label| label.strength > 0.0) {
-            track.avoid(label.place.inflated(GAP));
+        for label in &self.labels {
+            track.avoid(label.place().inflated(GAP));
         }
     }
 
-    /// Returns the free place on a track that is nearest to the message, and the label's strength there.
-    pub(super) fn follow(&self, wanted: &Wanted, mut track: Track) -> Option<(Rect, f64)> {
-        // A label that fades for another one soon returns, but in a still picture it would be missing for good.
+    /// Returns the free place on a track that is nearest to the message, unless that is out of reach.
+    pub(super) fn follow(&self, wanted: &Wanted, mut track: Track) -> Option<Placement> {
+        // A still picture has no later frame in which a label could appear.
         if self.is_still {
             self.avoid_labels(&mut track);
         }
         let now = wanted.flight.message_dot.share;
         let ideal = track.at(now);
-        let mut nearest = None;
-        let mut least = f64::MAX;
-        let mut second_least = f64::MAX;
-        for place in track.places_near(now) {
-            let distance = place.at.distance(ideal.at);
-            second_least = second_least.min(distance.max(least));
-            if distance < least {
-                least = distance;
-                nearest = Some(place);
-            }
-        }
-        let place = nearest?;
-        let slack = self.limit(REACH) - place.distance_to(ideal.middle());
-        let strength = (slack / FADE).min((second_least - least) / PASSING_FADE).min(1.0);
-        (slack > 0.0).then_some((place, if self.is_still || wanted.dodges() { 1.0 } else { strength }))
+        let nearest = cheapest(track.places_near(now), |place| Some(place.at.distance(ideal.at)));
+        let place = nearest.filter(|place| place.distance_to(ideal.middle()) < self.limit(REACH));
+        // A card or a bubble can grow into the track of a label that is already shown.
+        let place = place.or_else(|| self.keeps_any(wanted).then_some(ideal))?;
+        Some(Placement { place, track: Some(track) })
     }
 
     /// Returns whether a track has a free place within reach throughout the flight.
     pub(super) fn serves(&self, wanted: &Wanted, track: &Track) -> bool {
         SAMPLES.into_iter().map(|part| wanted.share_after(part)).all(|share| {
             let at = wanted.flight.route.at(share);
-            track.places_near(share).any(|place| place.distance_to(at) < self.limit(REACH) - FADE)
+            track.places_near(share).any(|place| place.distance_to(at) < self.limit(REACH) - REACH_MARGIN)
         })
     }
 
@@ -169,7 +196,7 @@ impl<'a> Placer<'a> {
     }
 
     /// Like [`Placer::follow`], on the route itself.
-    pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<(Rect, f64)> {
+    pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<Placement> {
         self.follow(wanted, self.route_track(wanted, size)).or_else(|| self.next_to_route(wanted, size))
     }
 

@@ -1,7 +1,7 @@
 //! The track of a label: where it can be while it follows its message, without covering anything.
 
 use crate::numbers::within;
-use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::geometry::{Point, Rect, cheapest};
 use crate::stage::route::Route;
 
 /// A shorter stretch, as a fraction of the route, is only a rounding error between two obstacles.
@@ -66,6 +66,11 @@ impl Track {
         }
     }
 
+    /// Closes all but the longest free stretch, so that a moving label never jumps over an obstacle.
+    pub fn keep_longest_stretch(&mut self) {
+        self.free = cheapest(self.free.iter().copied(), |(from, to)| Some(from - to)).into_iter().collect();
+    }
+
     fn close(&mut self, (start, end): Stretch) {
         for nth in 0..self.free.len() {
             let (from, to) = self.free[nth];
@@ -108,5 +113,7 @@ mod tests {
         let places: Vec<f64> = track.places_near(0.5).map(|place| place.middle().x.round()).collect();
         assert_eq!(places, [30.0, 60.0]);
         assert!(track.is_free(0.2) && !track.is_free(0.5));
+        track.keep_longest_stretch();
+        assert!(!track.is_free(0.2) && track.is_free(0.8));
     }
 }

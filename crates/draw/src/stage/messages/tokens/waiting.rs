@@ -1,6 +1,6 @@
 //! Gives every message that waits for the reader a place of its own, so that any of them can be picked.
 
-use super::labels::{FAINT, Label};
+use super::labels::{Label, Placement};
 use super::room::Placer;
 use super::words::TONED;
 use super::{Token, Wanted, bare};
@@ -19,11 +19,11 @@ const MARKS_MAX: usize = 120;
 
 impl Placer<'_> {
     /// Returns a place next to the route, for a waiting message whose label has no room on it.
-    pub(super) fn next_to_route(&self, wanted: &Wanted, (width, height): (f64, f64)) -> Option<(Rect, f64)> {
+    pub(super) fn next_to_route(&self, wanted: &Wanted, (width, height): (f64, f64)) -> Option<Placement> {
         if !wanted.is_waiting {
             return None;
         }
-        Some((self.free_place(wanted, Point::new(width, height), LABEL_ROWS, &self.taken())?, 1.0))
+        self.free_place(wanted, Point::new(width, height), LABEL_ROWS, &self.taken()).map(Placement::from)
     }
 
     /// Moves the marks of waiting messages out from under cards, labels and each other.
@@ -33,7 +33,7 @@ impl Placer<'_> {
         }
         let mut taken = self.taken();
         for (one, token) in wanted.iter().zip(tokens).filter(|(one, _)| one.is_waiting).take(MARKS_MAX) {
-            if self.labels.iter().any(|label| label.shows(one) && !label.is_beside) {
+            if self.labels.iter().any(|label| label.belongs_to(one) && !label.is_beside) {
                 continue;
             }
             if token.bounds.overlaps_any(&taken)
@@ -41,9 +41,7 @@ impl Placer<'_> {
             {
                 *token = bare(one, place.middle());
                 // Words that stayed behind would seem to be about another message.
-                for label in self.labels.iter_mut().filter(|label| label.shows(one)) {
-                    label.strength = -1.0;
-                }
+                self.labels.retain(|label| !label.belongs_to(one));
             }
             taken.push(token.bounds);
         }
@@ -63,7 +61,7 @@ impl Placer<'_> {
 
     fn taken(&self) -> Vec<Rect> {
         let mut taken = self.obstacles.clone();
-        taken.extend(self.labels.iter().filter(|label| label.strength >= FAINT).map(|label| label.place));
+        taken.extend(self.labels.iter().map(Label::place));
         taken
     }
 
@@ -84,11 +82,5 @@ impl Placer<'_> {
             };
             cheapest((2..2 * STOPS).map(place), cost)
         })
-    }
-}
-
-impl Label<'_> {
-    pub(super) fn shows(&self, message: &Wanted) -> bool {
-        self.wanted.flight.number == message.flight.number && self.strength >= FAINT
     }
 }

@@ -1,0 +1,91 @@
+//! Emphasises what the sentence below the stage is about: its card, what its event changed there, and the messages
+//! that the event sent.
+
+use super::Stage;
+use crate::stage::card::CardDrawing;
+use crate::stage::messages::in_flight::{Emphasis, Flight};
+use crate::stage::primitives::measures::{HAIR, SMALL_CORNER};
+use netsplit_sim::{Card, Log, MS, Part, Picture, When};
+use std::rc::Rc;
+
+/// Returns the picture that changes are measured against. With a subject, that is the picture just before its event.
+/// Otherwise it is one message delay old, so that a highlight doesn't depend on how the reader got to the instant.
+pub fn earlier_picture(stage: &Stage) -> Option<Rc<Picture>> {
+    let Stage { moment, picture, layout, light, .. } = *stage;
+    if !layout.detail.shows_subject() {
+        return None;
+    }
+    let Some(subject) = light.subject else {
+        let delay = moment.world.network_config().delay_max.max(MS);
+        let then = When::after_all_events_at(moment.when.at.checked_sub(delay)?);
+        let has_values = picture.cards.iter().flat_map(|card| &card.parts).any(is_value);
+        return has_values.then(|| (moment.earlier_picture)(then))?;
+    };
+    let event = subject.event?;
+    (moment.earlier_picture)(When { events: event.events.checked_sub(1)?, ..event })
+}
+
+/// Whether a part lights up by itself when its value changes.
+fn is_value(part: &Part) -> bool {
+    match part {
+        Part::Row(row) => !row.value.is_empty(),
+        part => matches!(part, Part::Value(..)),
+    }
+}
+
+/// Marks the subject's card, and the cells in it that differ from the `earlier` picture.
+pub fn mark_card(stage: &Stage, earlier: Option<&Picture>, cards: &mut [Option<CardDrawing>]) {
+    let Some(node) = stage.light.subject.and_then(|subject| subject.node) else { return };
+    let Some(Some(drawn)) = cards.get_mut(node.index()) else { return };
+    drawn.is_subject = true;
+    if let Some(then) = earlier.and_then(|earlier| earlier.cards.get(node.index())) {
+        mark_changed_cells(drawn, &stage.picture.cards[node.index()], then);
+    }
+}
+
+fn mark_changed_cells(drawn: &mut CardDrawing, now: &Card, then: &Card) {
+    let mut changed = Vec::new();
+    for (nth, area) in &drawn.parts {
+        match (now.parts.get(*nth), then.parts.get(*nth)) {
+            (Some(Part::Log(now)), Some(Part::Log(then))) => {
+                changed.extend(changed_indices(now, then).filter_map(|index| drawn.log?.slot(index)));
+            }
+            (Some(now), Some(then)) if has_other_cells(now, then) => changed.push(*area),
+            _ => {}
+        }
+    }
+    for area in changed {
+        drawn.ground.rect(area.inflated(HAIR), SMALL_CORNER + HAIR, ("just-changed", ""));
+    }
+}
+
+fn changed_indices(now: &Log, then: &Log) -> impl Iterator<Item = u64> {
+    now.cells.iter().filter(|cell| !then.cells.contains(cell)).filter_map(|cell| cell.index)
+}
+
+fn has_other_cells(now: &Part, then: &Part) -> bool {
+    match (now, then) {
+        // A new value already lights up its row.
+        (Part::Row(now), Part::Row(then)) => now.cells != then.cells && now.value == then.value,
+        (Part::Cells { cells, .. }, _) if cells.is_empty() => false,
+        (Part::Cells { .. } | Part::Document { .. } | Part::Table(_) | Part::Pieces(_), _) => now != then,
+        _ => false,
+    }
+}
+
+/// Makes the subject's messages stand out, and the others recede for as long as those are in flight.
+pub fn mark_flights(stage: &Stage, flights: &mut [Flight]) {
+    let Some(event) = stage.light.subject.and_then(|subject| subject.event) else { return };
+    let is_sent = |flight: &Flight| flight.sent_by == event.events && !flight.face.routine && !flight.held;
+    if !flights.iter().any(is_sent) {
+        return;
+    }
+    for flight in flights {
+        let is_readers = flight.held || stage.light.own_messages.contains(&flight.number);
+        flight.emphasis = match () {
+            () if is_sent(flight) => Emphasis::Subject,
+            () if is_readers => Emphasis::Usual,
+            () => Emphasis::Receding,
+        };
+    }
+}
