@@ -6,7 +6,7 @@ netsplit_sim::story! {
     ORDERS_RETREAT "generals.orders-retreat" "{0} orders a retreat." => "order given";
     ATTACKS "generals.attacks" "{0} attacks." => "decided";
     RETREATS "generals.retreats" "{0} retreats." => "decided";
-    MISSES_VOTE "generals.misses-vote" "{0} retreats. It heard nothing from {1}, which counts as a vote to retreat." => "decided";
+    MISSES_VOTE "generals.misses-vote" "{0} retreats: {1}'s silence counts as a vote to retreat." => "decided";
     IS_LOYAL "generals.is-loyal" "{0} won't obey you: first make it a traitor that lies on command.";
     LIES_TO "generals.lies-to" "{0} will lie to {1} from now on.";
     STOPS_LYING "generals.stops-lying" "{0} stops lying to {1}.";

@@ -6,7 +6,7 @@ netsplit_sim::story! {
     PREPARES "multi-paxos.prepares" "{0} tries to lead: it sends prepare #{1} for slot {2} onwards." => "prepare";
     PROMISES "multi-paxos.promises" "{0} promises to accept nothing below #{1} from slot {2} onwards.";
     REFUSES "multi-paxos.refuses" "{0} refuses {2}'s request #{1}: it has already promised #{3}." => "refused";
-    LEADS "multi-paxos.leads" "{0} leads with {2} of {3} promises, so commands now need only phase 2." => "leader elected";
+    LEADS "multi-paxos.leads" "{0} leads with {2} of {3} promises: commands now skip phase 1." => "leader elected";
     TAKES_OVER "multi-paxos.takes-over" "{0} adopts {1} for slot {2}: that command might already be chosen." => "taken over" => "adopted";
     FILLS "multi-paxos.fills" "{0} fills slot {1} with a no-op, so later commands can run." => "gap filled";
     PROPOSES "multi-paxos.proposes" "{0} proposes {1} for slot {2}." => "proposed";

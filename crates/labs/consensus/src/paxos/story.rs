@@ -6,11 +6,11 @@ netsplit_sim::story! {
     PROMISES "paxos.promises" "{0} promises to accept no proposal below #{1}.";
     PROMISES_AND_TELLS "paxos.promises-and-tells" "{0} promises #{1} and reports that it accepted {2} with #{3}.";
     REFUSES "paxos.refuses" "{0} refuses request #{1}: it has already promised #{2}." => "refused";
-    IS_FREE "paxos.is-free" "No promise reported a value, so {0} proposes its own, {1}." => "proposed";
+    IS_FREE "paxos.is-free" "No promise reported a value, so {0} proposes {1}." => "proposed";
     TAKES_OVER "paxos.takes-over" "{0} drops {3} and adopts {1}: #{2} might already be chosen." => "taken over" => "adopted";
     INSISTS "paxos.insists" "{0} proposes its own value, {1}, although {2} has already been accepted.";
     ACCEPTS "paxos.accepts" "{0} accepts {1} with #{2}.";
-    IS_CHOSEN "paxos.is-chosen" "{0} knows that {1} is chosen: a majority has accepted #{2}." => "chosen";
+    IS_CHOSEN "paxos.is-chosen" "{0} sees a majority accept #{2}: {1} is chosen." => "chosen";
     SEEMS_CHOSEN "paxos.seems-chosen" "{0} treats {1} as chosen, although only {2} of {3} acceptors have accepted it." => "chosen";
     LEARNS "paxos.learns" "{0} learns the chosen value: {1}." => "learned";
     IS_OUTBID "paxos.is-outbid" "{0} gives up #{1}: it has heard of a higher number, #{2}." => "outbid";

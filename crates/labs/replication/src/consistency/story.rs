@@ -15,7 +15,7 @@ netsplit_sim::story! {
     BEHIND_TOKEN "consistency.behind-token" "{0} makes {2} wait: it still lacks updates from {1}'s token." => "server behind token";
     CAUGHT_UP "consistency.caught-up" "{0} has caught up with {1}'s token and can now execute {2}.";
     STALE "consistency.stale" "{0}'s read is stale: {2} was acknowledged before it began." => "stale read";
-    SESSION_ENDS "consistency.session-ends" "{0}'s session ends with the crash. After a restart it counts as a new client, so it might not see its earlier writes.";
+    SESSION_ENDS "consistency.session-ends" "The crash ends {0}'s session, so later reads might miss earlier writes.";
     RETRIES "consistency.retries" "{0} has had no reply, so it sends {2} to {1} again.";
 }
 

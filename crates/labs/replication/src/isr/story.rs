@@ -6,7 +6,7 @@ netsplit_sim::story! {
     QUEUES "isr.queues" "{0} sends one record at a time, so record {1} is queued.";
     APPENDS "isr.appends" "{0} appends {1} at offset {2}.";
     STORES "isr.stores" "{0} has fetched {1}, so its log end offset is {3}.";
-    COMMITS "isr.commits" "{0} moves the high watermark to {1}: the ISR ({2}) has everything before it." => "committed";
+    COMMITS "isr.commits" "{0} moves the high watermark to {1} (ISR: {2})." => "committed";
     COMMITS_ALONE "isr.commits-alone" "{0} moves the high watermark to {1} without waiting for its followers." => "committed";
     ACKNOWLEDGED "isr.acknowledged" "{0} gets an acknowledgement: {1} is stored at offset {2}." => "acknowledged";
     READS "isr.reads" "{0} reads {1}." => "record read";
@@ -14,7 +14,7 @@ netsplit_sim::story! {
     REFUSED "isr.refused" "Too few replicas are in sync, so {0} waits before it sends {1} again.";
     BEHIND "isr.behind" "{0} hasn't seen {1} catch up in the last {2}, so it asks the controller to shrink the ISR.";
     CAUGHT_UP "isr.caught-up" "{0} asks the controller to add {1}, now caught up, to the ISR.";
-    SHRINKS "isr.shrinks" "{0} removes {1} from the ISR, which is now {2}." => "in-sync set shrinks" => "ISR shrinks";
+    SHRINKS "isr.shrinks" "{0} shrinks the ISR to {2}." => "in-sync set shrinks" => "ISR shrinks";
     EXPANDS "isr.expands" "{0} adds {1} to the ISR, which is now {2}." => "in-sync set grows" => "ISR expands";
     SESSION_EXPIRES "isr.session-over" "{1}'s session expires: {0} has had no heartbeat from it for {2}." => "broker dead" => "session expired";
     RESTARTED "isr.restarted" "{1} has restarted and might have lost records, so {0} ends its old session.";

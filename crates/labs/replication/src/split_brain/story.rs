@@ -12,7 +12,7 @@ netsplit_sim::story! {
     OUTBID "split.outbid" "{0} refuses {2}: it has already granted token {1} or a higher one.";
     NO_MAJORITY "split.no-majority" "{0} gets no lease: only {1} of {2} replicas agreed in time." => "no majority";
     TURNED_DOWN "split.turned-down" "{0} doesn't get the lease: {1} of {2} replicas refused.";
-    ACQUIRES "split.acquires" "{0} leads for {4} with token {1}, granted by {2} of {3} replicas." => "leader";
+    ACQUIRES "split.acquires" "{0} gets a lease for {4}, with token {1}." => "leader";
     EXPIRES "split.expires" "{0}'s lease with token {1} has expired.";
     EXPIRES_AT_WORK "split.expires-at-work" "{0}'s lease (token {1}) expires during an update, but {0} carries on." => "lease over at work" => "expired mid-update";
     RELEASES "split.releases" "{0} steps down and releases its lease (token {1}) early." => "lease given back" => "lease released";
@@ -25,7 +25,7 @@ netsplit_sim::story! {
     REJECTS_SECOND "split.rejects-second" "The {0} keeps {3} and rejects {1}: another worker has already used token {2}." => "rejected";
     KEEPS_OUT "split.keeps-out" "The {0} ignores {1}, which is fenced off, and still holds {3}." => "kept out" => "fenced off";
     READS "split.reads" "{1}'s read request with token {2} reaches the {0}, which holds {3}.";
-    SHOOTS "split.shoots" "Before taking over, {0} asks to power off {1}, which might still write." => "STONITH";
+    SHOOTS "split.shoots" "{0} asks to power off {1}, which might still write." => "STONITH";
     CUTS_POWER "split.cuts-power" "At {2}'s request, the {0} switch sends {1} the signal that cuts its power. Unless {1} has rebooted, its requests are already being ignored.";
     IS_SHOT "split.is-shot" "{0} loses power, and its memory is wiped. It will reboot later." => "shot";
     FENCES_ITSELF "split.fences-itself" "{0} learns from a reply that it's fenced off. The power-off signal hasn't reached it, so it reboots itself." => "shot";

@@ -2,7 +2,7 @@ netsplit_sim::story! {
     all STORY;
     GIVES "balancing.gives" "The {0} sends {1}'s request to {2}, which now has {3} open.";
     LONG_QUEUE "balancing.long-queue" "The {0} now has {2} open requests at {1}." => "long queue";
-    UNEVEN "balancing.uneven" "The {0} picks {1}, which now has {2} open requests; {3} has none." => "one waits, one rests" => "uneven load";
+    UNEVEN "balancing.uneven" "The {0} gives {1} another request, although {3} is idle." => "one waits, one rests" => "uneven load";
     SERVES "balancing.serves" "{0} finishes a request from {1}.";
     REFUSES "balancing.refuses" "The {0} refuses a request from {1}: no server is in rotation." => "refused";
     TAKES_OUT "balancing.takes-out" "The {0} marks {1} as unhealthy after a timeout or a broken connection." => "taken out" => "marked unhealthy";
@@ -13,7 +13,7 @@ netsplit_sim::story! {
     HELPS "balancing.helps" "{1} has started, so the {0} now sends it requests too." => "reserve helps" => "server added";
     FAILS_FAST "balancing.fails-fast" "{0} immediately answers a request from {1} with an error.";
     EJECTS "balancing.ejects" "The {0} ejects {1} for {3}: its run of errors has reached {2}." => "outlier ejected";
-    CUT_OFF "balancing.cut-off" "{0} learns that an outage broke its connection. It can't know what became of its open requests ({1})." => "connection lost";
+    CUT_OFF "balancing.cut-off" "{0} is disconnected and can't know how its open requests ({1}) ended." => "connection lost";
     OUT_OF_TRIES "balancing.out-of-tries" "The {0} refuses a request from {1}: all {2} tries ended in a broken connection." => "refused";
     EXTRA "balancing.extra" "{0} sends an extra request, number {1}." => "extra request";
     EXTRA_SUCCEEDS "balancing.extra-succeeds" "{0}'s extra request, number {1}, has succeeded." => "extra request done";

@@ -8,7 +8,7 @@ netsplit_sim::story! {
          acknowledgement." => "known order" => "duplicate";
     RECONNECTS "messaging.reconnects" "The shop has opened a new connection, so the {0} continues with order {1}.";
     GIVES "messaging.gives" "The {0} delivers order {1} to {2}.";
-    GIVES_AGAIN "messaging.gives-again" "The {0} requeues order {1}: {2} might have packed it, but hasn't acknowledged it." => "given again" => "redelivered";
+    GIVES_AGAIN "messaging.gives-again" "The {0} requeues order {1}, although {2} might have packed it." => "given again" => "redelivered";
     PACKS "messaging.packs" "{0} has packed order {1}." => "packed";
     CANNOT "messaging.cannot" "{0} can't pack order {1} and returns it to the queue.";
     SETS_ASIDE "messaging.sets-aside" "After failed attempt {2}, order {1} goes to the dead-letter queue." => "set aside" => "dead-lettered";

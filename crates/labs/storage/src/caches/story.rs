@@ -30,8 +30,8 @@ netsplit_sim::story! {
     GIVES_UP "caches.gives-up" "The database stops waiting for {0} to answer the callback." => "callback abandoned";
     CACHE_SILENT "caches.cache-silent" "{0} gets no reply from the cache, so it asks again." => "no reply";
     DATABASE_SILENT "caches.database-silent" "{0} gets no reply from the database, so it asks again." => "no reply";
-    CACHE_TIMES_OUT "caches.cache-times-out" "{0} still has no reply from the cache, so it treats the cache as down." => "cache timed out";
-    DATABASE_TIMES_OUT "caches.database-times-out" "{0} still has no reply from the database, so it treats the database as down." => "database timed out";
+    CACHE_TIMES_OUT "caches.cache-times-out" "{0} times out and treats the cache as down." => "cache timed out";
+    DATABASE_TIMES_OUT "caches.database-times-out" "{0} times out and treats the database as down." => "database timed out";
     FALLS_BACK "caches.falls-back" "{0} bypasses the cache and reads from the database." => "cache bypassed";
     POSTPONES_DELETE "caches.postpones-delete" "{0} doesn't wait for the cache, but keeps sending its delete in the background." => "delete postponed";
     READ_FAILS "caches.read-fails" "{0}'s read fails, because it needs the database, which isn't replying." => "read failed";

@@ -2,11 +2,11 @@ netsplit_sim::story! {
     all STORY;
     SPLITS "mapreduce.splits" "The {0} creates one map task per split, {1} in all." => "split up" => "job started";
     REPLACES "mapreduce.replaces" "The {0} abandons the unfinished job and starts a new one. It creates a map task for each split, {1} in all." => "split up" => "job started";
-    MAPPED "mapreduce.mapped" "{0} has mapped split {1} and stores the pairs locally: {2}" => "mapped";
-    ALL_MAPPED "mapreduce.all-mapped" "The {0} now knows where every map task's output is." => "all mapped";
-    FETCHES "mapreduce.fetches" "{0} fetches the pairs of its partition from {1}: {2}" => "pairs fetched";
+    MAPPED "mapreduce.mapped" "{0} has mapped split {1}: {2}" => "mapped";
+    ALL_MAPPED "mapreduce.all-mapped" "The {0} now knows where every map output is." => "all mapped";
+    FETCHES "mapreduce.fetches" "{0} fetches its pairs from {1}: {2}" => "pairs fetched";
     SHUFFLED "mapreduce.shuffled" "{0} groups all of partition {1} by key: {2}" => "shuffled";
-    REDUCED "mapreduce.reduced" "{0} has reduced partition {1} by adding up each word's counts: {2}" => "added up" => "reduced";
+    REDUCED "mapreduce.reduced" "{0} has reduced partition {1}: {2}" => "added up" => "reduced";
     NOTHING_TO_REDUCE "mapreduce.nothing-to-reduce" "No word belongs to partition {1}, so {0} has nothing to add up.";
     CLEARS "mapreduce.clears" "{0} starts afresh and deletes any intermediate files left on its disk.";
     IS_DONE "mapreduce.is-done" "The {0} ends the job after {1}: every reduce task is completed." => "counted" => "job done";

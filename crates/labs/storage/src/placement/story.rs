@@ -15,7 +15,7 @@ netsplit_sim::story! {
     READS "placement.reads" "{0} reads {2} from {1}." => "read";
     // Reported by the monitors, since no single node can detect these events.
     NOWHERE "placement.nowhere" "{0} deletes {1}, although no other node has it." => "nowhere" => "on no node";
-    UNAVAILABLE "placement.unavailable" "{0} is down, which leaves {1} of the 40 keys without a replica on a running node." => "keys unavailable";
+    UNAVAILABLE "placement.unavailable" "{0} is down, leaving {1} of the 40 keys unavailable." => "keys unavailable";
     STILL_AVAILABLE "placement.still-available" "{0} is down, but every key still has a replica on a running node.";
 }
 

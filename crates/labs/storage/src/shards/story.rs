@@ -11,7 +11,7 @@ netsplit_sim::story! {
     LAST_MEMBER "shards.last-member" "{0} can't leave, because no other group could take its shards.";
     ALREADY_OWNER "shards.already-owner" "{0} already owns shard {1}. Choose another group or another key.";
     CANNOT_SPLIT "shards.cannot-split" "No new shard can start at key {0}: either a shard already starts there, or the limit of 16 shards has been reached.";
-    FREEZES "shards.freezes" "{0} freezes shard {1}, serving none of its keys, and sends it to {2}." => "shard frozen";
+    FREEZES "shards.freezes" "{0} freezes shard {1} and sends it to {2}." => "shard frozen";
     COPIES "shards.copies" "{0} copies shard {1} to {2}, but keeps serving it." => "shard copied";
     RESENDS "shards.resends" "{0} has no acknowledgement, so it resends shard {1} to {2}." => "shard resent";
     INSTALLS "shards.installs" "{0} installs shard {1} from {2} and starts serving it." => "shard installed";

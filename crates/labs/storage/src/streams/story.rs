@@ -26,8 +26,8 @@ netsplit_sim::story! {
     RESTORES "streams.restores" "{0} restores its window state from checkpoint {1}." => "windows restored";
     CLEARS "streams.clears" "{0} starts again with empty windows, because no checkpoint is complete." => "windows restored";
     CANNOT_RESTORE "streams.cannot-restore" "{0} can't restore checkpoint {1}, because the checkpoint is gone from its disk. The job stops.";
-    WATERMARK_STUCK "streams.watermark-stuck" "{0} keeps reading, but {1} has crashed and is holding back the watermark." => "job stalled";
-    OUTPUT_STUCK "streams.output-stuck" "{0} keeps reading, but {1} is down, so these events must be replayed later." => "job stalled";
+    WATERMARK_STUCK "streams.watermark-stuck" "{0} keeps reading, but {1}'s crash holds back the watermark." => "job stalled";
+    OUTPUT_STUCK "streams.output-stuck" "{1} is down, so {0} will have to replay these events." => "job stalled";
     COUNTED_TWICE "streams.counted-twice" "The replayed value {0} counts twice: it was already in the checkpoint." => "event counted twice";
 }
 

@@ -1,10 +1,10 @@
 netsplit_sim::story! {
     all STORY;
     SHARES "swarm.shares" "The {0} shares a new file, cut into pieces: {1} in all." => "another file" => "new torrent";
-    HAS_PIECE "swarm.has-piece" "{0} gets piece {1} from {2} and announces it to the others." => "piece";
+    HAS_PIECE "swarm.has-piece" "{0} gets piece {1} from {2} and announces it." => "piece";
     HAS_ALL "swarm.has-all" "{0} now has the whole file." => "has it all" => "complete";
     THROWS_AWAY "swarm.throws-away" "{0} discards piece {1} and bans {2}: the hash is wrong." => "thrown away" => "piece discarded";
-    STARTS_UPLOADING "swarm.starts-uploading" "{0} uploads to {1}, so it's now both client and server." => "peer uploads";
+    STARTS_UPLOADING "swarm.starts-uploading" "{0} uploads to {1}, so it's now a server too." => "peer uploads";
     RECIPROCATES "swarm.reciprocates" "{0} unchokes {1} in return for its recent uploads: tit-for-tat." => "tit-for-tat";
     UNCHOKES_AT_RANDOM "swarm.unchokes-at-random" "{0} picks {1} at random for an optimistic unchoke." => "optimistic unchoke";
     UNCHOKES_IN_TURN "swarm.unchokes-in-turn" "{0} serves the peers in turn, and now unchokes {1}.";

@@ -7,7 +7,7 @@ netsplit_sim::story! {
     ASKS_AGAIN "clock-sync.asks-again" "{0} has had no reply, so it asks again." => "correction missed";
     NOT_CORRECTED "clock-sync.not-corrected" "{0} has had no correction from the master, so its clock is left to drift." => "correction missed";
     SETS_FORWARD "clock-sync.sets-forward" "{0} sets its clock forward by {1}." => "clock set";
-    RUNS_SLOWER "clock-sync.runs-slower" "{0} estimates that its clock is {1} ahead, and slews it: it runs slower." => "runs slower" => "slewing";
+    RUNS_SLOWER "clock-sync.runs-slower" "{0} slews its clock, which seems to be {1} ahead." => "runs slower" => "slewing";
     SETS_BACK "clock-sync.sets-back" "{0} steps its clock back by {1}." => "stepped back";
     RUNS_FASTER "clock-sync.runs-faster" "{0} estimates that its clock is {1} behind, and slews it: it runs faster.";
     IS_RIGHT "clock-sync.is-right" "{0}'s clock needs no correction.";

@@ -18,9 +18,9 @@ netsplit_sim::story! {
     TIMES_OUT "spanner.times-out" "{0} hasn't heard from {1} for too long, so it aborts the transaction and releases the lock." => "lock timed out";
     RETRIES "spanner.retries" "{0} learns that the transaction was aborted, and tries again.";
     ASKS_TO_COMMIT "spanner.asks-to-commit" "{0} asks to commit, with {1} as the coordinator.";
-    PREPARES "spanner.prepares" "{0} takes the write lock and prepares {1}'s transaction at timestamp {2}." => "participant prepared";
-    PICKS "spanner.picks" "TT.now() is {1}: {0} picks timestamp {2} for {3} and begins its commit wait." => "commit wait begins";
-    WAIT_OVER "spanner.wait-over" "TT.now() is {1}, so timestamp {2} has definitely passed: {0} commits {3}'s transaction." => "commit wait ends";
+    PREPARES "spanner.prepares" "{0} prepares {1}'s transaction at timestamp {2}." => "participant prepared";
+    PICKS "spanner.picks" "{0} picks timestamp {2} for {3} and begins its commit wait." => "commit wait begins";
+    WAIT_OVER "spanner.wait-over" "TT.now() is {1}, so {2} has passed: {0} commits {3}'s transaction." => "commit wait ends";
     SKIPS_WAIT "spanner.skips-wait" "{0} picks timestamp {1} and commits immediately, although that time might still be in the future.";
     APPLIES "spanner.applies" "{0} commits at the same timestamp, {1}, and releases its lock.";
     COMMITTED "spanner.committed" "{0} learns that the transaction has committed at timestamp {1}." => "commit acknowledged";
