@@ -140,6 +140,7 @@ pub fn every_scene_reaches_its_key_moment_in_time(lab: &'static Lab) {
             player.pace.set_follows_reader(follows_reader);
             seconds_to_key_moment(&mut player, scene)
         });
+        println!("SCENE {held:.1} {unheld:.1} {} {}", lab.about.id, scene.id);
         // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
         if plain > PLAIN_POINT || held > POINT.max(unheld * POINT / PLAIN_POINT) {
             let id = scene.id;

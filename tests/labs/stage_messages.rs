@@ -4,12 +4,12 @@ use crate::stage::{SIZES, draw, layout};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::messages::in_flight::Flight;
+use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
 use netsplit_draw::stage::primitives::geometry::{Point, distance_to_segment};
 use netsplit_draw::stage::primitives::measures::PADDING;
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_draw::stage::route::Route;
-use netsplit_engine::player::Player;
+use netsplit_engine::player::{Player, StepSize};
 use netsplit_kit::script::cut;
 use netsplit_sim::{MS, NodeId};
 use netsplit_test_kit::live::{a_while, at_opening, wait};
@@ -158,4 +158,26 @@ fn blocked_messages_fly_to_the_gutter() {
         }
     }
     assert!(seen > 0);
+}
+
+#[test]
+fn a_follower_that_stores_an_entry_has_its_card_its_cell_and_its_reply_marked() {
+    let mut player = at_opening(lab("raft"));
+    while player.sentence().is_none_or(|told| told.line.id != "raft.stores") {
+        assert!(player.step_forward(StepSize::Story));
+    }
+    let follower = player.sentence().and_then(|told| told.node).expect("a follower has stored it");
+    let light = Highlights { subject: player.subject(), ..Highlights::default() };
+    let (drawing, _) = draw(&player, &layout(&player, SIZES[0]), &light);
+
+    for (nth, card) in drawing.cards.iter().flatten().enumerate() {
+        let is_highlight = |shape: &&Shape| matches!(shape, Shape::Rect(.., ("just-changed", _)));
+        let highlights = card.ground.0.iter().filter(is_highlight).count();
+        assert_eq!((card.is_subject, highlights), (nth == follower.index(), usize::from(card.is_subject)));
+    }
+    let flights = || drawing.flights.iter().map(|(flight, _)| flight);
+    let reply = flights().find(|it| it.emphasis == Emphasis::Subject).expect("the follower replies");
+    assert_eq!(reply.name.from, follower);
+    assert!(!token(&drawing, reply).texts().is_empty());
+    assert!(flights().count() > 1 && flights().all(|it| it == reply || it.emphasis == Emphasis::Receding));
 }

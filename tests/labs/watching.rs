@@ -95,7 +95,9 @@ pub fn sentences_stay_true_until_they_have_been_read(lab: &'static Lab) {
         sentences.extend(watch_for(&mut player, 25.0 + dice.below(5) as f64));
         for _ in 0..2 {
             let fault = random_fault(player.world(), &mut dice);
-            if player.act(&fault).is_ok_and(|_| player.sentence().is_some_and(|told| told.event.is_none())) {
+            let lines = player.timeline.story_line_count_at_playhead();
+            // Without an effect, an action leaves a sentence that has been partly read.
+            if player.act(&fault).is_ok() && player.timeline.story_line_count_at_playhead() > lines {
                 sentences.extend(watch_for(&mut player, 15.0));
             }
         }

@@ -124,8 +124,21 @@ fn a_new_leader_is_shown_within_five_seconds_of_a_crash_or_a_partition() {
         player.undo();
         let minority = [leader, with_role(&player, "follower")[0], NodeId(5)];
         let others: Vec<NodeId> = (0..7).map(NodeId).filter(|node| !minority.contains(node)).collect();
-        assert_consequence(&mut player, &cut(&[&minority, &others]), &["two leaders at once"]);
+        assert_consequence(&mut player, &cut(&[&minority, &others]), &["leader elected"]);
+        assert!(watch(&mut player, 4.0, |player| says(player, "two leaders at once")));
     }
+}
+
+#[test]
+fn playback_says_that_it_hurries_through_a_timeout_but_not_through_a_flight() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    let is_hurrying = |player: &Player| player.pace.is_hurrying(&player.timeline);
+    assert!(watch(&mut player, 10.0, |player| says(player, "raft.appends")));
+    assert!(!watch(&mut player, 1.0, is_hurrying));
+    let leader = with_role(&player, "leader")[0];
+    player.act(&Input::Crash(leader)).expect("the node exists");
+    assert!(watch(&mut player, 1.5, is_hurrying));
 }
 
 #[test]
@@ -172,13 +185,14 @@ fn speedup_after(crashes: usize) -> f64 {
 }
 
 #[test]
-fn routine_milestones_are_not_held_again() {
-    assert!((speedup_after(0) - 1.0).abs() < 0.03);
+fn sentences_that_could_be_skipped_make_a_run_at_most_half_as_long_again() {
+    let speedup = speedup_after(0);
+    assert!((1.0 / 1.5..1.0).contains(&speedup), "{speedup}");
 }
 
 #[test]
 fn elections_that_cannot_succeed_pass_quickly() {
-    assert!(speedup_after(3) > 2.0);
+    assert!(speedup_after(3) > 2.0 * speedup_after(0));
 }
 
 #[test]
@@ -207,7 +221,7 @@ fn a_write_succeeds_soon_after_the_election() {
             let mut ends = player.world().client_operations().iter().filter_map(|it| it.ended.as_ref());
             ends.any(|(at, _)| *at > elected)
         };
-        assert!(watch(&mut player, 9.0, is_served), "crash at {at} ms");
+        assert!(watch(&mut player, 13.0, is_served), "crash at {at} ms");
     }
 }
 

@@ -25,7 +25,7 @@ netsplit_sim::story! {
     ASKS "client.asks" "{0} sends {2} to {1}.";
     ASKS_ELSEWHERE "client.asks-elsewhere" "{0} was turned away, and sends {2} to {1} instead.";
     ASKS_AGAIN "client.asks-again" "{0} got no reply within {1}, and resends {3} to {2}.";
-    ANSWERED "client.answered" "{0} gets an acknowledgement from {1}: {2} is done." => "client answered" => "request completed";
+    ANSWERED "client.answered" "{0} gets {1}'s acknowledgement for {2}." => "client answered" => "request completed";
     READ "client.read" "{0} reads {2} from {1}: {3}." => "client answered" => "request completed";
     QUEUES "client.queues" "{0} sends one request at a time, so {1} is queued.";
     REDIRECTS "client.redirects" "{0} isn't the leader, so it redirects {1} to {2}.";

@@ -115,6 +115,7 @@ pub(super) fn copy(player: &Player) -> Player {
     trial.pace.set_cues(Cues::Pace);
     trial.pace.set_follows_reader(true);
     trial.narrator.omit_remedy();
+    trial.narrator.omit_sentences();
     trial
 }
 

@@ -39,6 +39,7 @@ pub struct Narrator {
     narration: Narration,
     status: StatusCache,
     own_action: OwnActionCache,
+    omits_sentences: bool,
     is_status_hidden: bool,
     wording: Option<Rc<dyn Wording>>,
     /// Friendly names that a lesson has given to nodes.
@@ -108,12 +109,24 @@ impl Narrator {
         self.own_action.find(timeline, sentence, &report.service, self.status.reach())
     }
 
+    /// Stops choosing sentences and waiting for them, in a copy of a run that nobody reads.
+    pub fn omit_sentences(&mut self) {
+        self.omits_sentences = true;
+    }
+
     /// See [`Narration::speed_limit`].
     pub(super) fn speed_limit(&self, timeline: &Timeline, pace: &Pace) -> Speed {
-        self.narration.speed_limit(timeline, pace)
+        if self.omits_sentences {
+            Speed::steady(f64::INFINITY)
+        } else {
+            self.narration.speed_limit(timeline, pace)
+        }
     }
 
     pub(super) fn after_tick(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) {
+        if self.omits_sentences {
+            return;
+        }
         let mut narration = std::mem::take(&mut self.narration);
         let own_step = || {
             let own = pace.waits_for_reader().then(|| self.own_action_beside(timeline, pace, None))??;

@@ -8,7 +8,8 @@ use super::truth::{SEARCHED_MAX, changes_the_situation, contradicted_at, is_true
 use crate::player::pace::{Pace, Speed, SpeedMode};
 use crate::player::queries::latest_story_line;
 use crate::player::timeline::Timeline;
-use netsplit_sim::{Label, Micros, StoryRecord, When};
+use netsplit_kit::lab::Aim;
+use netsplit_sim::{Label, Micros, StoryRecord, Trace, When, first_index_where};
 
 /// The usual limit for subtitles.
 pub const WORDS_PER_SECOND: f64 = 3.0;
@@ -41,9 +42,9 @@ pub(super) struct Narration {
     /// The index of the first line that has been neither told nor skipped.
     next: usize,
     unread_seconds: f64,
-    /// The milestones that have been read since the last fault. They are routine from then on.
+    /// The milestones that have been read since the reader last acted. They are routine from then on.
     read_milestones: Vec<Label>,
-    /// The same for the ids of all lines.
+    /// The ids of the lines that have been read since the last fault.
     read_ids: Vec<&'static str>,
 }
 
@@ -58,17 +59,30 @@ fn reading_seconds(timeline: &Timeline, told: &StoryRecord) -> f64 {
     }
 }
 
+/// Whether a line is news again after each fault: a milestone that changes a node's role, or the point of the scene.
+fn is_turning_point(timeline: &Timeline, told: &StoryRecord) -> bool {
+    let point = timeline.current_branch().untouched_scene().map(|scene| scene.point);
+    matches!(point, Some(Aim::Reach(name)) if told.line.has_id_or_milestone(name))
+        || told.line.milestone.is_some() && changes_a_role(timeline.trace(), told)
+}
+
+fn changes_a_role(trace: &Trace, told: &StoryRecord) -> bool {
+    let changes = &trace.appearances;
+    let event = told.when.events;
+    let first = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|it| it.events >= event));
+    changes.get(first).is_some_and(|it| it.events == event)
+}
+
 fn line_at(timeline: &Timeline, index: usize) -> Option<Line<'_>> {
     timeline.trace().story_lines(index..index + 1).next()
 }
 
 impl Narration {
-    /// Begins with no sentence. The first tick still tells a fault, or what happens at this very time.
+    /// Begins with no sentence. If the latest line is about a fault, the first tick still tells it.
     pub fn silent(timeline: &Timeline) -> Self {
         let count = timeline.story_line_count_at_playhead();
-        let is_current =
-            |told: &StoryRecord| told.event.is_none() || told.when.at == timeline.current_instant().at;
-        let next = if latest_story_line(timeline).is_some_and(is_current) { count - 1 } else { count };
+        let is_fault = latest_story_line(timeline).is_some_and(|told| told.event.is_none());
+        let next = if is_fault { count - 1 } else { count };
         Narration { line_count: Some(count), next, ..Narration::default() }
     }
 
@@ -158,9 +172,7 @@ impl Narration {
         self.index = Some(index);
         self.next = index + 1;
         self.unread_seconds = reading_seconds(timeline, told);
-        // After a fault, everything that happens is news again.
         if changes_the_situation(timeline, told) {
-            self.read_milestones.clear();
             self.read_ids.clear();
         }
         self.read_milestones.extend(told.line.milestone.filter(|it| !self.read_milestones.contains(it)));
@@ -199,7 +211,8 @@ impl Narration {
     }
 
     fn is_unskippable(&self, timeline: &Timeline, pace: &Pace, told: &StoryRecord) -> bool {
-        let is_news = told.line.milestone.is_some_and(|it| !self.read_milestones.contains(&it));
+        let is_first = told.line.milestone.is_some_and(|it| !self.read_milestones.contains(&it));
+        let is_news = is_first || is_turning_point(timeline, told) && !self.has_read(told);
         told.event.is_none() || is_news && pace.waits_for_milestone(timeline, told)
     }
 

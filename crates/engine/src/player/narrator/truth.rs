@@ -45,9 +45,10 @@ pub fn contradicted_at(timeline: &Timeline, index: usize, told: &StoryRecord) ->
 
 /// A fault or a repair stays in the picture until the next one.
 fn next_fault(timeline: &Timeline, index: usize, told: &StoryRecord) -> Option<When> {
-    let mut later = timeline.trace().story_lines(index + 1..usize::MAX);
-    let (_, next) = later
-        .find(|(place, it)| it.event.is_none() && it.inputs > told.inputs || *place > index + SEARCHED_MAX)?;
+    // A fault further back would have replaced this sentence long ago.
+    let first = (index + 1).max(timeline.story_line_count_at_playhead().saturating_sub(SEARCHED_MAX));
+    let mut later = timeline.trace().story_lines(first..first + 2 * SEARCHED_MAX);
+    let (_, next) = later.find(|(_, it)| it.event.is_none() && it.inputs > told.inputs)?;
     Some(next.when)
 }
 
@@ -74,7 +75,7 @@ fn next_related_line(
         involved.extend(has_same_item.then_some(later.node));
         let is_successor = later.line.id == told.line.id || involved.contains(&later.node);
         let moves_on = is_successor && !has_same_item && items(later).next().is_some();
-        let is_named = later.node.is_some_and(|node| nodes.contains(&node));
+        let is_named = later.event.is_some() && later.node.is_some_and(|node| nodes.contains(&node));
         let is_related = is_about_all
             || changes_the_situation(timeline, later)
             || is_named && (later.node == subject || later.line.milestone.is_some());

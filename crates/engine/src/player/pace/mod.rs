@@ -192,7 +192,7 @@ impl Pace {
 
     /// Notes that the reader has just applied `input`.
     pub(super) fn after_action(&mut self, timeline: &Timeline, input: &Input) {
-        self.spare_seconds = SPARE_SECONDS_MAX;
+        self.spare_seconds = (self.spare_seconds + SPARE_SECONDS_MAX).min(SPARE_SECONDS_MAX);
         self.hurry.expect_consequence(timeline, input);
     }
 
@@ -346,8 +346,10 @@ impl Pace {
     }
 
     /// Whether playback can wait for a milestone without putting off the consequence of the reader's action.
+    /// On the way to a pause that the reader has asked for, it does so only while it has time to spare.
     pub(super) fn waits_for_milestone(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
         self.waits_for_reader()
+            && (self.wait.is_none() || self.spare_seconds > 0.0)
             && !self.hurry.is_leftover(timeline.trace(), told)
             && !self.hurry.is_old_news(told)
             && !self.hurry.hurries_past(told.when.at)
@@ -356,7 +358,7 @@ impl Pace {
     /// Returns by how many seconds playback can be delayed for a sentence that could be skipped. It has to earn
     /// them, so such sentences never make a run much longer.
     pub(super) fn spare_seconds(&self) -> f64 {
-        if self.waits_for_reader() && self.haste <= 1.0 { self.spare_seconds.max(0.0) } else { 0.0 }
+        if self.waits_for_reader() { self.spare_seconds.max(0.0) } else { 0.0 }
     }
 
     /// Returns within how many seconds the consequence of the reader's action has to be shown, or infinity.

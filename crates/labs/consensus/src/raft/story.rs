@@ -22,7 +22,7 @@ netsplit_sim::story! {
     GIVES_UP "raft.gives-up" "{0} learns of term {1} from {2} and becomes a follower.";
     CUT_OFF "raft.cut-off" "{0} can't commit anything: no majority has answered for {1}.";
     LOST_QUORUM "raft.lost-quorum" "{0}, the leader of term {2}, can't reach a majority and steps down." => "leader steps down";
-    APPENDS "raft.appends" "{0} appends {1} to its log, at index {2} in term {3}.";
+    APPENDS "raft.appends" "{0} appends {1} at index {2} in term {3}.";
     REFUSES_STALE "raft.refuses-stale" "{0} is already in term {3}, so it rejects {1}'s stale request.";
     REFUSES_GAP "raft.refuses-gap" "{0} rejects {1}'s request: it lacks entry {2} from term {3}.";
     STEPS_BACK "raft.steps-back" "{0} decrements {1}'s nextIndex to {2} and tries again.";
@@ -30,7 +30,7 @@ netsplit_sim::story! {
     REPAIRED "raft.repaired" "{0}'s log conflicts with {1}'s, so {0} deletes {2}." => "log repaired";
     STORES "raft.stores" "{0} stores {1} at index {2}.";
     STORES_SEVERAL "raft.stores" "{0} stores {1} entries, up to index {2}.";
-    COMMITS "raft.commits" "{0} commits up to entry {1}: {2} of {3} servers have confirmed it." => "committed";
+    COMMITS "raft.commits" "{0} commits up to entry {1} after {2} of {3} confirmations." => "committed";
     NOT_OWN_TERM "raft.not-own-term" "{0} can't commit entry {3} by majority alone: it's from an earlier term, {4}.";
     LEARNS "raft.learns" "{0} learns that all entries up to index {1} are committed.";
     REFUSES_WRITE "raft.refuses-write" "{0} isn't the leader, so it refuses {1}.";

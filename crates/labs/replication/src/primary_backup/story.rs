@@ -2,8 +2,8 @@
 
 netsplit_sim::story! {
     all STORY;
-    UPDATES "primary-backup.updates" "{0} logs {1} as update {2} and sends it to the backups." => "updated";
-    ANSWERS "primary-backup.answers" "{0} acknowledges {2}: it's confirmed on {3} of {4} servers." => "answered";
+    UPDATES "primary-backup.updates" "{0} logs {1} as update {2} and replicates it." => "updated";
+    ANSWERS "primary-backup.answers" "{0} acknowledges {2} after {3} of {4} confirmations." => "answered";
     READS_COPY "primary-backup.reads-copy" "{0} answers {1} without asking the primary: {2} is {3}." => "read from a copy" => "read from a backup";
     REDIRECTS "primary-backup.sends-on" "{0} isn't the primary, so it redirects {1} to {2}.";
     NO_PRIMARY "primary-backup.knows-nobody" "{0} turns {1} away: it doesn't know which server is the primary.";

@@ -1,7 +1,7 @@
 netsplit_sim::story! {
     all STORY;
     NO_SUCH_KEY "placement.no-such-key" "{0} can't read {1}, because this example has no such key.";
-    TAKES_IN "placement.takes-in" "The {0} adds {1} with weight {2} in epoch {3}." => "map changes" => "map changed";
+    TAKES_IN "placement.takes-in" "The {0} adds {1} in epoch {3}." => "map changes" => "map changed";
     REWEIGHTS "placement.reweights" "The {0} changes {1}'s weight to {2} in epoch {3}." => "map changes" => "map changed";
     TAKES_OUT "placement.takes-out" "The {0} removes {1} from the cluster map (epoch {2})." => "map changes" => "map changed";
     NEW_DISK "placement.new-disk" "The {0} learns that {1} has a new disk. It starts epoch {2}, in which the nodes resend their keys to the other replicas.";

@@ -8,7 +8,7 @@ netsplit_sim::story! {
     PAYS_ITSELF "snapshots.pays-itself" "{0} has no channel to itself. Choose another receiver.";
     CANNOT_PAY "snapshots.cannot-pay" "{0} can't send {1}: it has only {2}.";
     RECEIVES "snapshots.receives" "{0} receives {2} from {1} and now has {3}.";
-    STARTS "snapshots.starts" "{0} starts a snapshot by recording its balance of {1}." => "snapshot started";
+    STARTS "snapshots.starts" "{0} starts a snapshot and records its {1}." => "snapshot started";
     STILL_RECORDING "snapshots.still-recording" "{0} doesn't start another snapshot, because it's still waiting for a marker." => "marker overdue";
     SKIPS "snapshots.skips" "{0} skips its periodic snapshot, because it's still waiting for a marker." => "marker overdue";
     FIRST_MARKER "snapshots.first-marker" "On its first marker, {0} records {2} and an empty channel from {1}." => "first marker";

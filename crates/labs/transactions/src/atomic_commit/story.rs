@@ -41,7 +41,7 @@ netsplit_sim::story! {
     LEADS "commit.leads" "{0} suspects {1} and becomes the new coordinator for {2}." => "new coordinator";
     TR1 "commit.tr1" "{1} has aborted {2}, so {0} aborts too (rule TR1)." => "aborted";
     TR2 "commit.tr2" "{1} has committed {2}, so {0} commits too (rule TR2)." => "committed";
-    TR3 "commit.tr3" "{0} aborts {1}: every participant that answers is uncertain (rule TR3)." => "aborted";
+    TR3 "commit.tr3" "{0} assumes that silent participants have crashed, concludes that none has committed {1}, and aborts (TR3)." => "aborted";
     TR4 "commit.tr4" "A participant is committable, so {0} moves to commit {1} (rule TR4).";
     TOTAL_FAILURE "commit.total-failure" "Every participant crashed while in doubt, so {0} can safely abort {1}." => "total failure";
     ACCEPTS_VOTES "commit.accepts-votes" "{0} accepts and logs every participant's Yes vote on {1}.";

@@ -19,7 +19,7 @@ use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::Attention;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::layout::action_bar::Anchor;
-use netsplit_draw::stage::messages::in_flight::Flight;
+use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
 use netsplit_draw::stage::primitives::geometry::{Point, Rect};
 use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_draw::stage::route::Route;
@@ -275,6 +275,7 @@ fn flight(player: &PlayerHandle, number: u64, air: &SwarmMessages) -> Option<Fli
         last_share: 1.0,
         has_own_line: false,
         dim: false,
+        emphasis: Emphasis::Usual,
         route: Route::Straight(air.wanted?.at, air.wanted?.at),
         message_dot: air.wanted?,
     })

@@ -1,6 +1,6 @@
 //! Draws what a message carries: cells or a vector clock.
 
-use super::labels::{Label, Placement};
+use super::labels::{Label, Position};
 use super::room::Placer;
 use super::words::{MUTED, TONED};
 use super::{COMPARED_MAX, Wanted};
@@ -60,8 +60,8 @@ impl<'a> Placer<'a> {
         if !has_turn && !self.keeps(wanted, false) {
             return None;
         }
-        let placement = self.on_route(wanted, (clock_width(entries) + 4.0, 25.0))?;
-        let place = placement.place;
+        let position = self.on_route(wanted, (clock_width(entries) + 4.0, 25.0))?;
+        let place = position.place;
         let mut shapes = Shapes::default();
         shapes.rect(place, 6.0, ("outlined", ""));
         clock_cells(&mut shapes, &[], entries, &[], Rect::around(place.middle(), place.width - 4.0, 22.0));
@@ -69,7 +69,7 @@ impl<'a> Placer<'a> {
             let cells = std::mem::take(&mut shapes);
             shapes.group(vec![("data-carried-clock", String::new())], cells);
         }
-        self.add(Label { wanted, placement, shapes, is_beside: false }, has_turn)
+        self.add(Label { wanted, position, shapes, is_beside: false }, has_turn)
     }
 
     fn cells(&self, wanted: &'a Wanted, shown: &[Cell]) -> Option<Label<'a>> {
@@ -82,11 +82,11 @@ impl<'a> Placer<'a> {
         let width = shown.iter().map(|one| size(one).0 + CELL_GAP).sum::<f64>() - CELL_GAP;
         let (first, height) = size(&shown[0]);
         let exact = Rect { width, ..Rect::around(wanted.flight.message_dot.at, first, height) };
-        let placement = match wanted.slot {
+        let position = match wanted.slot {
             Some(_) if !wanted.is_waiting => self.landing(exact, wanted)?.into(),
             _ => self.on_route(wanted, (width, height))?,
         };
-        let Placement { place, .. } = placement;
+        let Position { place, .. } = position;
         let mut x = place.at.x;
         let mut tiles = Shapes::default();
         let mut shapes = Shapes::default();
@@ -100,7 +100,7 @@ impl<'a> Placer<'a> {
             return None;
         }
         shapes.group(vec![("class", "carried".to_owned())], tiles);
-        Some(Label { wanted, placement, shapes, is_beside: false })
+        Some(Label { wanted, position, shapes, is_beside: false })
     }
 
     /// Returns the place of cells that travel from log to log. Moving cells keep to their `exact` place, all the way

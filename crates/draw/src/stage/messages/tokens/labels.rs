@@ -6,22 +6,22 @@ use crate::stage::primitives::geometry::{Rect, cheapest};
 use crate::stage::primitives::shape::Shapes;
 
 /// Where a label is.
-pub struct Placement {
+pub struct Position {
     pub place: Rect,
     /// The track that it follows. Without one, it keeps its distance from its message.
     pub track: Option<Track>,
 }
 
-impl From<Rect> for Placement {
+impl From<Rect> for Position {
     fn from(place: Rect) -> Self {
-        Placement { place, track: None }
+        Position { place, track: None }
     }
 }
 
 /// What a message shows beyond its mark: words, cells or a clock.
 pub struct Label<'a> {
     pub wanted: &'a Wanted<'a>,
-    pub placement: Placement,
+    pub position: Position,
     pub shapes: Shapes,
     /// Whether the label accompanies the message's mark or cells, instead of replacing the mark.
     pub is_beside: bool,
@@ -29,7 +29,7 @@ pub struct Label<'a> {
 
 impl Label<'_> {
     pub fn place(&self) -> Rect {
-        self.placement.place
+        self.position.place
     }
 
     pub fn belongs_to(&self, message: &Wanted) -> bool {
@@ -42,7 +42,7 @@ impl Label<'_> {
         let share = self.wanted.share_after(flight.progress + (1.0 - flight.progress) * part_of_rest);
         let unhindered =
             self.place().moved(flight.route.at(share) - flight.route.at(flight.message_dot.share));
-        let Some(track) = &self.placement.track else { return unhindered };
+        let Some(track) = &self.position.track else { return unhindered };
         let ideal = track.at(share).at;
         cheapest(track.places_near(share), |place| Some(place.at.distance(ideal))).unwrap_or(unhindered)
     }

@@ -2,7 +2,7 @@
 //! track is blocked. The track is chosen from the whole route, so it stays the same throughout the flight.
 
 use super::history::{LabelHistory, Past};
-use super::labels::{Label, Placement};
+use super::labels::{Label, Position};
 use super::track::{Track, passage};
 use super::{Limit, Wanted};
 use crate::stage::messages::in_flight::{ARROWHEAD, Emphasis};
@@ -165,7 +165,7 @@ impl<'a> Placer<'a> {
     }
 
     /// Returns the free place on a track that is nearest to the message, unless that is out of reach.
-    pub(super) fn follow(&self, wanted: &Wanted, mut track: Track) -> Option<Placement> {
+    pub(super) fn follow(&self, wanted: &Wanted, mut track: Track) -> Option<Position> {
         // A still picture has no later frame in which a label could appear.
         if self.is_still {
             self.avoid_labels(&mut track);
@@ -176,7 +176,7 @@ impl<'a> Placer<'a> {
         let place = nearest.filter(|place| place.distance_to(ideal.middle()) < self.limit(REACH));
         // A card or a bubble can grow into the track of a label that is already shown.
         let place = place.or_else(|| self.keeps_any(wanted).then_some(ideal))?;
-        Some(Placement { place, track: Some(track) })
+        Some(Position { place, track: Some(track) })
     }
 
     /// Returns whether a track has a free place within reach throughout the flight.
@@ -196,7 +196,7 @@ impl<'a> Placer<'a> {
     }
 
     /// Like [`Placer::follow`], on the route itself.
-    pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<Placement> {
+    pub(super) fn on_route(&self, wanted: &Wanted, size: (f64, f64)) -> Option<Position> {
         self.follow(wanted, self.route_track(wanted, size)).or_else(|| self.next_to_route(wanted, size))
     }
 

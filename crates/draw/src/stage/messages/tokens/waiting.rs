@@ -1,6 +1,6 @@
 //! Gives every message that waits for the reader a place of its own, so that any of them can be picked.
 
-use super::labels::{Label, Placement};
+use super::labels::{Label, Position};
 use super::room::Placer;
 use super::words::TONED;
 use super::{Token, Wanted, bare};
@@ -19,11 +19,11 @@ const MARKS_MAX: usize = 120;
 
 impl Placer<'_> {
     /// Returns a place next to the route, for a waiting message whose label has no room on it.
-    pub(super) fn next_to_route(&self, wanted: &Wanted, (width, height): (f64, f64)) -> Option<Placement> {
+    pub(super) fn next_to_route(&self, wanted: &Wanted, (width, height): (f64, f64)) -> Option<Position> {
         if !wanted.is_waiting {
             return None;
         }
-        self.free_place(wanted, Point::new(width, height), LABEL_ROWS, &self.taken()).map(Placement::from)
+        self.free_place(wanted, Point::new(width, height), LABEL_ROWS, &self.taken()).map(Position::from)
     }
 
     /// Moves the marks of waiting messages out from under cards, labels and each other.

@@ -43,9 +43,9 @@ impl<'a> Placer<'a> {
             () if is_queued => None,
             () => self.next_to_route(wanted, (width, PILL_HEIGHT)),
         };
-        if let Some(placement) = found {
-            let shapes = pill(wanted, placement.place, indent);
-            self.add(Label { wanted, placement, shapes, is_beside: false }, has_turn);
+        if let Some(position) = found {
+            let shapes = pill(wanted, position.place, indent);
+            self.add(Label { wanted, position, shapes, is_beside: false }, has_turn);
         } else if !has_room && !is_queued {
             let is_first = self.has_vacancy(1, &|label| wanted.is_like(label.wanted));
             self.beside(wanted, mark, wanted.name(), TONED, has_turn && is_first);
@@ -75,18 +75,18 @@ impl<'a> Placer<'a> {
         };
         // The mark could run into words that wait.
         track.avoid(mark.inflated(HAIR));
-        let Some(placement) = self.follow(wanted, track) else { return };
-        let place = placement.place;
+        let Some(position) = self.follow(wanted, track) else { return };
+        let place = position.place;
         let is_apart = place.gap_to(&mark) > if is_quiet { QUIET_GAP_MAX } else { CALLOUT_MIN };
         let mut shapes = Shapes::default();
-        if is_apart {
+        if is_apart && !is_quiet {
             let from = mark.middle();
             let to = place.middle();
             let way = (to - from).unit();
             shapes.line(mark.exit(from, way), place.inflated(1.0).exit(to, way * -1.0), ("callout", ""));
         }
         shapes.text(text, place.middle(), Align::Middle, font, style);
-        self.add(Label { wanted, placement, shapes, is_beside: true }, has_turn && !(is_quiet && is_apart));
+        self.add(Label { wanted, position, shapes, is_beside: true }, has_turn && !(is_quiet && is_apart));
     }
 
     /// Returns the gap from a mark to the nearest text. A named mark lies above cards and labels, and would hide it.
