@@ -4,17 +4,22 @@ use super::{setup, survey_until};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_without_remedy;
 use netsplit_sim::{MS, ServiceState, Sim, When};
-use netsplit_survival::{Kind, prepared};
+use netsplit_survival::{Finding, Kind, prepared};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::{assert_says, lab, on_all_cores};
 
 /// Returns a cluster whose first three nodes are in sites that are `distance` ms apart.
 fn spread_out(id: &str, settings: &str, distance: u64) -> Scenario {
+    in_three_sites(id, settings, distance, 3)
+}
+
+/// Deals the first `count` nodes out to sites that are `distance` ms apart.
+fn in_three_sites(id: &str, settings: &str, distance: u64, count: usize) -> Scenario {
     let pairs = settings.split_whitespace().filter_map(|setting| setting.split_once('='));
     let settings: Vec<_> = pairs.map(|(key, value)| (key, value.to_owned())).collect();
     let world = lab(id).build(&setup(id, &settings, &[]).settings, 1).expect("the settings are valid");
     let sites = ["Virginia", "Frankfurt", "Singapore"];
-    let placed = world.node_names().iter().zip(sites);
+    let placed = world.node_names().iter().take(count).zip(sites.iter().cycle());
     let mut lines: Vec<String> = placed.map(|(name, site)| format!("given {name} site={site}")).collect();
     for from in sites {
         let others = sites.iter().filter(|to| **to != from);
@@ -133,6 +138,24 @@ fn a_lab_has_the_same_verdicts_however_far_apart_its_sites_are() {
             let survey = survey_until(&spread_out(id, "", distance), |kind, _| kind == Kind::Split);
             let findings = survey.findings().iter();
             findings.map(|it| (it.failure.actions.clone(), it.outcome.state)).collect::<Vec<_>>()
+        };
+        assert_eq!(verdicts(150), verdicts(20), "{id}");
+    });
+}
+
+#[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn no_verdict_depends_on_the_distance_when_every_node_is_in_a_site() {
+    let labs = ["split-brain", "mapreduce", "dfs", "gossip", "chord"];
+    on_all_cores(effort(2, labs.len() as u64), |nth| {
+        let id = labs[nth as usize % labs.len()];
+        let verdicts = |distance| {
+            let survey = survey_until(&in_three_sites(id, "", distance, usize::MAX), |_, _| false);
+            let verdict = |Finding { failure, outcome, .. }: &Finding| {
+                let is_stopped = outcome.state == ServiceState::Blocked;
+                (failure.actions.clone(), is_stopped, outcome.is_only_degraded(), outcome.is_survived())
+            };
+            survey.findings().iter().map(verdict).collect::<Vec<_>>()
         };
         assert_eq!(verdicts(150), verdicts(20), "{id}");
     });

@@ -110,7 +110,7 @@ impl Protocol for SplitBrain {
     type Config = Config;
     type Disk = Disk;
 
-    const TIMEOUTS: Timeouts = &[&[param::patience], &[param::retry, param::lease]];
+    const TIMEOUTS: Timeouts = &[&[param::patience], &[param::margin, param::retry, param::lease]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let spec = |name, kind, role, disk| NodeSpec { role, ..NodeSpec::server(name, kind, disk) };

@@ -106,7 +106,8 @@ impl Protocol for MapReduce {
     type Config = Config;
     type Disk = Disk;
 
-    const TIMEOUTS: Timeouts = &[&[param::ping]];
+    // Otherwise a distant worker would look like a straggler, and backup tasks would take all its work.
+    const TIMEOUTS: Timeouts = &[&[param::word, param::ping]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let master = NodeSpec::side("master", Kind::Master, noun!("master"));
