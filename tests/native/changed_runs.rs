@@ -3,11 +3,13 @@
 use crate::command_line::run_cli;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, labs};
+use netsplit_engine::controls::{Msg, Playback};
+use netsplit_engine::player::{Side, mark_as_example, queries};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_lessons::example::{link, run_of};
 use netsplit_sim::Unit;
-use netsplit_test_support::runs::lab;
+use netsplit_test_support::runs::{lab, player_of};
 
 const TWO_CRASHES: &str = "tests/cases/examples/set-drops-the-faults.md";
 const TWO_CRASHES_TEXT: &str = include_str!("../cases/examples/set-drops-the-faults.md");
@@ -58,6 +60,36 @@ fn an_example_finds_its_leader_again_in_each_run_that_it_begins() {
             report(&["raft", "--set", "servers=7"])["config"]["servers"]
         );
         assert_eq!(changed["status"]["state"], "recovering", "{seed}");
+    }
+}
+
+#[test]
+fn a_setting_can_bring_the_node_that_an_example_needs() {
+    let link = link_to("---\nlab: raft\n---\n```netsplit\ngiven n6 site=Dublin\n```\n");
+    assert_eq!(run_cli(&["run", &link]).0, Some(2));
+    assert_eq!(run_cli(&["run", &link, "--set", "servers=6"]).0, Some(0));
+    let (_, _, errors) = run_cli(&["run", &link, "--set", "servers=4"]);
+    assert!(errors.contains("no node called `n6`") && !errors.contains("--set"), "{errors}");
+}
+
+#[test]
+fn settings_alone_make_an_example() {
+    for body in ["", "```netsplit\n```\n"] {
+        let link = link_to(&format!("---\nlab: raft\nsettings: servers=3\n---\n{body}"));
+        assert_eq!(report(&[&link])["config"], report(&["raft", "--set", "servers=3"])["config"]);
+    }
+}
+
+#[test]
+fn on_the_page_an_example_keeps_its_actions_when_a_setting_restarts_it() {
+    let run = run_of(&TWO_CRASHES_TEXT.replace("kill n2", "kill n3")).unwrap();
+    for (servers, kept) in [(4, &["kill n1", "kill n3"][..]), (2, &["kill n1"])] {
+        let mut player = player_of(&run);
+        mark_as_example(&mut player);
+        let mut playback = Playback::from_player(player);
+        playback.handle_msg(Side::Left, Msg::RestartWithSetting("servers", servers));
+        assert_eq!(playback.player().world().setting("servers"), Some(servers));
+        assert_eq!(actions(&queries::to_scenario(&playback.player().timeline)), kept);
     }
 }
 

@@ -14,8 +14,8 @@ pub fn read(text: &str) -> (Lesson, Vec<Problem>) {
     let (mut lesson, mut problems) = Reader::read(text, &mut directive::read);
     given::move_to_start(&mut lesson, &mut problems);
     lesson.steps.retain(|step| !step.moves.is_empty());
-    if !lesson.given.is_empty() {
-        // A given state is an example by itself, even without a title or a step.
+    if !lesson.given.is_empty() || lesson.is_example() && !lesson.settings.is_empty() {
+        // A given state or a setting is an example by itself, even without a title or a step.
         problems.retain(|problem| problem.wrong != ProblemKind::NoTitle);
     } else if lesson.steps.is_empty() && (lesson.seed.is_none() || !lesson.topic.is_empty()) {
         // A new example has a seed but no topic, and its front matter alone describes a run.

@@ -59,15 +59,46 @@ pub struct Source {
 }
 
 /// A run before `--seed` and `--set` are applied.
-struct Start {
-    run: Scenario,
-    /// The example that the run comes from, and its name in error messages.
-    example: Option<(Lesson, String)>,
+enum Start {
+    Run(Box<Scenario>),
+    /// An example, and its name in error messages. It might only play with the new settings.
+    Example(Box<Lesson>, String),
 }
 
 impl From<Scenario> for Start {
     fn from(run: Scenario) -> Self {
-        Start { run, example: None }
+        Start::Run(Box::new(run))
+    }
+}
+
+impl Start {
+    fn lab_id(&self) -> &str {
+        match self {
+            Start::Run(run) => &run.lab,
+            Start::Example(lesson, _) => &lesson.lab,
+        }
+    }
+
+    /// Returns the run as it is.
+    fn run(&self) -> Result<Scenario, String> {
+        match self {
+            Start::Run(run) => Ok((**run).clone()),
+            Start::Example(lesson, name) => run_of_example((**lesson).clone(), name),
+        }
+    }
+
+    fn run_with(&self, changes: &Changes, lab: &Lab) -> Result<Scenario, String> {
+        match self {
+            _ if changes.is_empty() => self.run(),
+            Start::Run(run) => changes.apply_to_run(lab, run),
+            Start::Example(lesson, name) => {
+                let mut changed = (**lesson).clone();
+                changes.apply_to_lesson(&mut changed);
+                // The options aren't to blame for an example that doesn't play without them either.
+                run_of_example(changed, name)
+                    .map_err(|why| if self.run().is_ok() { misfit(&why) } else { why })
+            }
+        }
     }
 }
 
@@ -144,16 +175,10 @@ impl Source {
             load_module(self.module_lab().as_deref(), self.bin.as_deref())?;
         }
         let start = self.start()?;
-        let lab = find_lab(&start.run.lab).map_err(|why| why.to_string())?;
+        // An example says on which line it names a lab that doesn't exist.
+        let lab = find_lab(start.lab_id()).map_err(|why| start.run().err().unwrap_or(why.to_string()))?;
         let changes = Changes::new(lab, seed, &self.set)?;
-        let scenario = match start.example {
-            _ if changes.is_empty() => start.run,
-            Some((mut lesson, name)) => {
-                changes.apply_to_lesson(&mut lesson);
-                run_of_lesson(lesson).map_err(|why| misfit(&listed(&[why], &name)))?
-            }
-            None => changes.apply_to_run(lab, &start.run)?,
-        };
+        let scenario = start.run_with(&changes, lab)?;
         resolve::check(&scenario).map_err(|why| match why {
             ScenarioError::Input(..) if !changes.is_empty() => misfit(&why.to_string()),
             _ => why.to_string(),
@@ -192,7 +217,7 @@ impl Source {
             let lab = read_protocol(&self.what, self.exercise.as_deref())?;
             // Replaying a saved failure with new code shows whether the bug is fixed.
             let run = match named {
-                Some(name) => read(name)?.run,
+                Some(name) => read(name)?.run()?,
                 None => Scenario { seed: preset::DEFAULT_SEED, ..Scenario::default() },
             };
             return Ok(run.replayed_in(lab).into());
@@ -204,7 +229,7 @@ impl Source {
             if named.is_some() {
                 return Err("--scenario can't be used with a link".to_owned());
             }
-            return example_run(&text.map_err(|why| why.to_string())?, LINK_NAME);
+            return read_example(&text.map_err(|why| why.to_string())?, LINK_NAME);
         }
         if let Some((_, hash)) = self.what.split_once('#') {
             return match route::parse(hash).map_err(|why| why.to_string())? {
@@ -269,14 +294,17 @@ fn read(name: &str) -> Result<Start, String> {
     if text.trim_start().starts_with('{') {
         return file::read(&text).map(Start::from).map_err(|why| format!("{name}: {why}"));
     }
-    example_run(&text, name)
+    read_example(&text, name)
 }
 
-/// Returns the run at the end of an example or a lesson. `name` says where the text comes from.
-fn example_run(text: &str, name: &str) -> Result<Start, String> {
+/// Reads an example or a lesson. `name` says where the text comes from.
+fn read_example(text: &str, name: &str) -> Result<Start, String> {
     let lesson = read_lesson(text).map_err(|findings| listed(&findings, name))?;
-    let run = run_of_lesson(lesson.clone()).map_err(|why| listed(&[why], name))?;
-    Ok(Start { run, example: Some((lesson, name.to_owned())) })
+    Ok(Start::Example(Box::new(lesson), name.to_owned()))
+}
+
+fn run_of_example(lesson: Lesson, name: &str) -> Result<Scenario, String> {
+    run_of_lesson(lesson).map_err(|why| listed(&[why], name))
 }
 
 /// Reads the lesson in a file or in an example's link.
@@ -294,10 +322,10 @@ fn listed(findings: &[Finding], name: &str) -> String {
 }
 
 fn of_lab(lab: &Lab, start: Start, name: &str) -> Result<Start, String> {
-    if start.run.lab == lab.about.id {
+    if start.lab_id() == lab.about.id {
         return Ok(start);
     }
-    Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&start.run), lab.about.id))
+    Err(format!("{name} is for the lab `{}`, not `{}`", short_id(&start.run()?), lab.about.id))
 }
 
 /// The ID of a scenario's lab, without the source code that a playground ID contains.

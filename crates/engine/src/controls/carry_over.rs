@@ -96,12 +96,27 @@ pub fn carry_over_inputs(
                 InputFormat { lab, nodes: renumbering.old }.print(&timed.input),
             ));
         };
-        // Every run has an instant before its first event.
-        let when =
-            if timed.when == When::default() { timed.when } else { When::after_all_events_at(timed.when.at) };
-        inputs.push(TimedInput { when, input });
+        inputs.push(TimedInput { when: by_time(timed.when), input });
     }
     Ok(inputs)
+}
+
+/// Like [`carry_over_inputs`], for the player's run. Inputs for nodes that have gone are left out.
+pub fn inputs_that_fit(player: &Player, settings: &Settings) -> Vec<TimedInput> {
+    let branch = player.current_branch();
+    let Ok(new) = player.lab().build(settings, branch.setup.seed) else { return Vec::new() };
+    let renumbering = Renumbering { old: player.node_names(), new: new.node_names() };
+    let mut inputs = Vec::new();
+    for timed in &branch.inputs {
+        let input = renumbering.input(&timed.input).filter(|input| player.lab().check(&*new, input).is_ok());
+        inputs.extend(input.map(|input| TimedInput { when: by_time(timed.when), input }));
+    }
+    inputs
+}
+
+fn by_time(when: When) -> When {
+    // Every run has an instant before its first event.
+    if when == When::default() { when } else { When::after_all_events_at(when.at) }
 }
 
 /// Returns the reader's faults that are in force at the playhead, oldest first.

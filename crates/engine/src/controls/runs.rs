@@ -1,8 +1,9 @@
 //! A common interface for controlling a single run or a pair of runs. The page chooses the implementation, so
 //! the code for pairs isn't loaded for a single run.
 
+use super::carry_over::inputs_that_fit;
 use super::{Msg, Notice, PlayerHandle};
-use crate::lab::Settings;
+use crate::lab::{Lab, Settings};
 use crate::player::{ActOutcome, Player, Setup, Side, StepSize, StopReason, queries};
 use crate::scenario::preset;
 use crate::scenario::site_delays::{self, SiteDelay};
@@ -109,11 +110,13 @@ fn requested_run(player: &Player, msg: &Msg) -> Option<(Setup, Vec<TimedInput>)>
         Msg::StartOver => Some((setup.clone(), scripted_inputs(player))),
         Msg::NewRun => unscripted(settings_for_new_run(player), setup.seed.wrapping_add(1)),
         Msg::RestartWithSeed(seed) => unscripted(settings_for_new_run(player), *seed),
+        Msg::RestartWithSetting(key, value) if player.current_branch().is_example => {
+            let settings = with_setting(lab, setup.settings.clone(), key, *value);
+            let inputs = inputs_that_fit(player, &settings);
+            Some((Setup::new(lab, settings, setup.seed), inputs))
+        }
         Msg::RestartWithSetting(key, value) => {
-            let mut settings = settings_for_new_run(player);
-            settings.set(key, *value);
-            lab.drop_unfit_given_lines(&mut settings);
-            unscripted(settings, setup.seed)
+            unscripted(with_setting(lab, settings_for_new_run(player), key, *value), setup.seed)
         }
         Msg::Resized(run) => Some((Setup::from_scenario(lab, run), run.inputs.clone())),
         Msg::Opening => {
@@ -126,6 +129,12 @@ fn requested_run(player: &Player, msg: &Msg) -> Option<(Setup, Vec<TimedInput>)>
         }
         _ => None,
     }
+}
+
+fn with_setting(lab: &Lab, mut settings: Settings, key: &str, value: i64) -> Settings {
+    settings.set(key, value);
+    lab.drop_unfit_given_lines(&mut settings);
+    settings
 }
 
 /// Returns the reader's settings. An opening scene can silence the clients for its duration, but the reader
