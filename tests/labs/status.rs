@@ -298,6 +298,14 @@ fn an_outage_says_why_the_missing_node_matters() {
 }
 
 #[test]
+fn the_network_is_not_blamed_for_a_node_that_has_crashed() {
+    let text = status_after("chain", &["kill n3", "cut n1 c1 | n2 n3 c2 m"]);
+    assert!(text.contains("Ann can't reach Server 2."), "{text}");
+    let text = status_after("mapreduce", &["kill w1", "kill w2", "kill w3", "kill w4"]);
+    assert!(text.contains("No worker is running."), "{text}");
+}
+
+#[test]
 fn a_working_service_acknowledges_faults_unless_the_lab_has() {
     assert!(status_after("rpc", &[]).starts_with("Calls return. "));
     assert!(status_after("rpc", &["kill ben"]).starts_with("Calls return despite the crash."));

@@ -7,10 +7,10 @@ use crate::local_clients::{Store, clients, home, key};
 use crate::observed::{is_in_reach, no_requests};
 use netsplit_kit::reach::{components, delivers, is_responsive};
 use netsplit_kit::script::run_command;
-use netsplit_kit::status_words::{lost_replies, names};
+use netsplit_kit::status_words::{lost_replies, names, outages};
 use netsplit_sim::{
     Attempt, Description, Input, LiveContext, Need, NodeId, NodeSet, Observation, Outcome, Progress, Request,
-    ServiceState,
+    ServiceState, sentences,
 };
 use netsplit_text::t;
 
@@ -105,11 +105,16 @@ pub fn without_failover<P: Store>(
         |client| replicas(world).any(|server| is_in_reach(world, client, server) && can_serve(world, server));
     let client =
         refused.iter().find(|it| !is_in_reach(world, *it, home(world, *it)) && has_alternative(*it))?;
-    lost_replies(world, [client], [home(world, client)]).or_else(|| {
+    let server = home(world, client);
+    let name = world.title(client);
+    if !is_responsive(world, server) {
+        return Some(sentences(&[&outages(world, [server]), &t!("{name} doesn't fail over.", name)]));
+    }
+    lost_replies(world, [client], [server]).or_else(|| {
         Some(t!(
             "{client} can't reach {server}, and doesn't fail over.",
-            client = world.title(client),
-            server = world.title(home(world, client))
+            client = name,
+            server = world.title(server)
         ))
     })
 }

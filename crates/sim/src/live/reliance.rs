@@ -1,6 +1,6 @@
 //! Says why a fault matters, from the nodes that a lab's users [rely on](super::Service::reliance).
 
-use super::faults::{Titles, names_or_count, sentence_about};
+use super::faults::{Titles, names_or_count, nodes_with, sentence_about};
 use super::{Fault, Observation, System};
 use crate::{Cut, NodeId, NodeSet};
 use netsplit_text::{t, tn};
@@ -38,7 +38,9 @@ fn loss_by_partition(world: &dyn System, observation: &Observation, titles: Titl
     }
     let unserved = observation.unserved();
     let user = unserved.iter().next()?;
-    let nodes = || (0..count).map(NodeId::from);
+    // It isn't the partition's doing that a crashed node is out of reach.
+    let crashed = nodes_with(&world.faults().in_force, Fault::Crash);
+    let nodes = || (0..count).map(NodeId::from).filter(|node| !crashed.contains(*node));
     let is_beyond = |node: &NodeId| network.blocks(user, *node);
     let with = |reliance| nodes().filter(move |node| world.reliance(*node) == Some(reliance));
     // A kind of node that is missing altogether is a surer cause than one that is only short of some.
@@ -46,7 +48,8 @@ fn loss_by_partition(world: &dyn System, observation: &Observation, titles: Titl
     let reliance = reliances.min_by_key(|reliance| !with(*reliance).all(|node| is_beyond(&node)))?;
 
     let missing: NodeSet = with(reliance).filter(is_beyond).collect();
-    let is_alone = |node: NodeId| nodes().all(|other| other == node || network.blocks(node, other));
+    let is_alone =
+        |node: NodeId| (0..count).map(NodeId::from).all(|other| other == node || network.blocks(node, other));
     let cause = if missing.len() == 1 && missing.iter().all(is_alone) {
         sentence_about(&missing, titles, |_, nodes| t!("A partition cuts off {nodes}.", nodes))
     } else if unserved.iter().any(|other| is_beyond(&other)) || is_alone(user) && missing.len() > 1 {

@@ -1,6 +1,6 @@
 //! Turns an observation into a status. The lab supplies the words that it has, and general ones fill the gaps.
 
-use super::faults::{Titles, describe_faults, describe_partition, sentence_about, sentences};
+use super::faults::{Titles, describe_faults, describe_partition, nodes_with, sentence_about, sentences};
 use super::hidden_outage::HiddenOutage;
 use super::remedy::Advice;
 use super::{
@@ -87,7 +87,8 @@ fn put_into_words(
     let is_bare = words.reason.is_empty() || words.reason == cause;
     let explained =
         is_bare.then(|| with_reliance(world, observation, &words.headline, &cause, titles)).flatten();
-    let cause = if needs_cause || adds_site(&cause, &words, titles) { cause } else { String::new() };
+    let is_telling = adds_site(&cause, &words, titles) && !blames_only_some_crashes(world, observation);
+    let cause = if needs_cause || is_telling { cause } else { String::new() };
     let mut detail = explained.unwrap_or_else(|| sentences(&[&cause, &words.reason]));
     if detail.is_empty() && !has_own_headline {
         detail = general_effect(observation, titles);
@@ -170,6 +171,13 @@ fn adds_site(cause: &str, words: &Description, titles: Titles) -> bool {
     let names_site = |text: &str| Site::given(titles.sites).iter().any(|site| text.contains(&site.title));
     let length = || word_count(&[&words.headline, cause, &words.reason]);
     names_site(cause) && !names_site(&words.reason) && length() <= WORDS_WITH_SITE_MAX
+}
+
+/// A remedy restarts as few nodes as it can. Beside a count of all that are down, those few would seem to be enough to
+/// cause the outage.
+fn blames_only_some_crashes(world: &dyn System, observation: &Observation) -> bool {
+    let blamed = nodes_with(&observation.culprits, Fault::Crash).len();
+    blamed > 0 && blamed < nodes_with(&world.faults().in_force, Fault::Crash).len()
 }
 
 /// Returns the lab's words, as far as they apply.

@@ -113,7 +113,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Some(Description::new(t!("No writes."), obstacle(world).unwrap_or_default()))
         }
         _ if served.is_empty() => two_leaders(world).or_else(|| uncommitted(world)),
-        _ => two_leaders(world),
+        _ => two_leaders(world).or_else(|| stranded_consumers(world, observation)),
     };
     let sides = side_notes(world, world.config.brokers, Kind::Producer, &served, can_commit, can_recover);
     Description { evidence: evidence(world), sides, ..description.unwrap_or_default() }
@@ -157,6 +157,21 @@ fn two_leaders(world: &World) -> Option<Description> {
         old = world.title(old)
     );
     Some(Description::new(t!("Two leaders."), reason))
+}
+
+/// A replaced leader refuses new records, which makes producers look for its successor. It still answers consumers.
+fn stranded_consumers(world: &World, observation: &Observation) -> Option<Description> {
+    let source = |client| match world.node(client).state {
+        Some(Isr::Consumer(consumer)) => consumer.fetcher.map(|fetcher| fetcher.leader),
+        _ => None,
+    };
+    let unserved = observation.unserved();
+    let old = Leadership::of(world, source(unserved.iter().next()?)?)?;
+    let is_stranded = |client| source(client) == Some(old.leader) && world.are_connected(client, old.leader);
+    (old.is_deposed(world) && unserved.iter().all(is_stranded)).then(|| {
+        let reason = t!("{old} still answers fetches, but no longer leads.", old = world.title(old.leader));
+        Description::new(t!("Consumers get no new records."), reason)
+    })
 }
 
 fn recovering(world: &World, observation: &Observation) -> Description {

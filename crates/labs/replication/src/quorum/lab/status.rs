@@ -262,11 +262,10 @@ fn obstacle(reach: &Reach, unserved: &[&Access]) -> Option<String> {
     let clients = world.in_words(alike.map(|it| it.client));
     let r = read.needed;
     let w = write.needed;
+    let are_all_down = reach.voters().all(|voter| !world.is_up(voter));
     Some(match worst.reached {
-        0 if judged_keys(world).len() > 1 && reach.voters().all(|voter| !world.is_up(voter)) => {
-            t!("Every replica of {key} is down.", key)
-        }
-        0 if world.network.cuts.is_empty() => return None,
+        0 if are_all_down && judged_keys(world).len() > 1 => t!("Every replica of {key} is down.", key),
+        0 if are_all_down || world.network.cuts.is_empty() => return None,
         0 => t!("{clients} can't reach any server for {key}.", clients, key),
         _ if !write.are_enough() => tn!(
             write.reached,

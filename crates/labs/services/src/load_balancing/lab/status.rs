@@ -185,11 +185,12 @@ fn passing_trouble(world: &World, pool: &Pool) -> Option<[&'static str; 2]> {
     }
 }
 
+/// A busy server drops out of rotation now and then, so this doesn't say how many get requests.
 fn load(world: &World, pool: &Pool) -> String {
     tn!(
         pool.reachable.len() as u64,
-        "{n} server runs at {load}% load.",
-        "{n} servers share the requests, at {load}% load.",
+        "The load is {load}% of what {n} server can handle.",
+        "The load is {load}% of what {n} servers can handle.",
         load = pool.load(world.config)
     )
 }

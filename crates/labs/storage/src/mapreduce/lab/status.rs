@@ -165,7 +165,9 @@ fn is_output_lost(world: &World, job: &Job) -> bool {
 fn obstacle(world: &World, job: &Job) -> String {
     let broken_link = usable_workers(world)
         .find_map(|a| Some((a, usable_workers(world).find(|b| world.network.blocks(a, *b))?)));
-    if usable_workers(world).next().is_none() {
+    if workers(world).all(|node| !world.is_up(node)) {
+        t!("No worker is running.").to_owned()
+    } else if usable_workers(world).next().is_none() {
         lost_replies(world, [MASTER], world.ids())
             .unwrap_or_else(|| t!("{master} can't reach any worker.", master = the_master()))
     } else if !world.config.again && is_output_lost(world, job) {
