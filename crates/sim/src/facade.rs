@@ -227,6 +227,8 @@ pub trait Sim: Any {
     /// Returns the number of messages sent so far, including duplicates.
     fn message_count(&self) -> u64;
     fn flight_count(&self) -> usize;
+    /// Returns the messages that are on their way, in no particular order.
+    fn messages_in_flight(&self) -> Vec<MessageId>;
     /// Returns the node names, indexed by id.
     fn node_names(&self) -> &[String];
     /// Returns the full view of one node, for the inspector.

@@ -90,6 +90,16 @@ impl Failure {
         other.sides[0].iter().all(|server| self.sides[0].contains(server))
     }
 
+    /// Whether the failure ends all messages from one server to another that is still running.
+    pub(crate) fn separates(&self, from: NodeId, to: NodeId) -> bool {
+        let side_of = |node| self.sides.iter().position(|side| side.contains(node));
+        match (side_of(from), side_of(to)) {
+            (Some(one), Some(other)) => one != other,
+            (Some(_), None) => self.sides.len() == 1,
+            (None, _) => false,
+        }
+    }
+
     /// Returns the ways to place the clients in one trial, so that each client can visit each side. In each way,
     /// there is a set of clients for each side. `turn` decides which side gets the first client.
     pub(crate) fn placements(&self, cluster: &Cluster, turn: usize) -> Vec<Vec<NodeSet>> {

@@ -3,6 +3,7 @@
 //! [`Table`] then merges the failures that end alike.
 
 mod cluster;
+mod exposure;
 mod failure;
 mod healthy;
 mod outcome;

@@ -123,7 +123,7 @@ impl Outcome {
     /// lab's own words.
     pub fn status(&self) -> &str {
         let Evidence { lab, settled, status, .. } = &*self.evidence;
-        status.get_or_init(|| service_status(&*replay(lab, settled, None)).text())
+        status.get_or_init(|| service_status(&*replay(lab, settled)).text())
     }
 
     /// Combines outcomes, of which there must be at least one. The run is the worst one's.

@@ -6,7 +6,7 @@ use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
     FORECAST_EVENTS, Input, Micros, NodeSet, Outlook, RunOutcome, ServiceState, SettingError, Sim, Status,
-    TimedInput, Trace, When,
+    TimedInput, When,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -106,8 +106,15 @@ impl Run {
         self.wait_until(When { at: at + time, events: events + FORECAST_EVENTS });
     }
 
+    /// Runs the next event, unless it comes after `end` µs. Returns whether the run has moved on.
+    pub fn step(&mut self, end: Micros) -> bool {
+        let before = self.world.when();
+        self.wait_until(When { at: end, events: before.events + 1 });
+        self.world.when() != before
+    }
+
     /// Runs until the time or the number of events is reached.
-    pub fn wait_until(&mut self, end: When) {
+    fn wait_until(&mut self, end: When) {
         let slowdown = slowdown(self.lab, &*self.world);
         loop {
             let now = self.world.when().at;
@@ -181,8 +188,8 @@ impl Run {
 }
 
 /// Plays a run's scenario again from its start.
-pub fn replay(lab: &Lab, scenario: &Scenario, trace: Option<&mut Trace>) -> Box<dyn Sim> {
+pub fn replay(lab: &Lab, scenario: &Scenario) -> Box<dyn Sim> {
     let mut world = lab.build(&scenario.settings, scenario.seed).expect("the run began with these settings");
-    scenario.play(&mut *world, trace);
+    scenario.play(&mut *world, None);
     world
 }

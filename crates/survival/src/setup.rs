@@ -28,6 +28,15 @@ pub(crate) fn has_longer_timeouts(prepared: &Scenario, asked: &Scenario, world: 
     times.any(|time| prepared.settings.get(time.key) != asked.settings.get(time.key))
 }
 
+pub(crate) fn has_spares(lab: &Lab, setup: &Scenario) -> Result<bool, SettingError> {
+    Ok(setting_of_spares(&*lab.build(&setup.settings, setup.seed)?).is_some())
+}
+
+/// Returns the key of the setting that counts the spare nodes, if there are any.
+fn setting_of_spares(world: &dyn Sim) -> Option<&'static str> {
+    world.resizing()?.spares.filter(|key| world.setting(key) > Some(0))
+}
+
 /// Returns how many times as long as usual the timeouts are. The lab's ongoing work is that much sparser, so that
 /// sitting out a long timeout takes no more events than sitting out a short one.
 pub(crate) fn slowdown(lab: &Lab, world: &dyn Sim) -> u64 {
@@ -55,11 +64,10 @@ fn with_clients(lab: &Lab, setup: &Scenario) -> Scenario {
 /// A spare isn't a member, so its crash says nothing about the cluster.
 fn without_spares(lab: &Lab, mut setup: Scenario) -> Result<Scenario, SettingError> {
     let old = lab.build(&setup.settings, setup.seed)?;
-    let spares = old.resizing().and_then(|resizing| resizing.spares);
     // A spare that hasn't started isn't in the table anyway.
     let frame = old.frame();
     let are_all_running = frame.nodes.iter().all(|node| node.health != Health::Crashed);
-    let Some(key) = spares.filter(|key| are_all_running && old.setting(key) > Some(0)) else {
+    let Some(key) = setting_of_spares(&*old).filter(|_| are_all_running) else {
         return Ok(setup);
     };
     setup.settings.set(key, 0);

@@ -3,13 +3,13 @@
 use crate::healthy::{Healthy, TRIALS};
 use crate::outcome::Harm;
 use crate::run::Run;
-use crate::setup::has_longer_timeouts;
+use crate::setup::{has_longer_timeouts, has_spares};
 use crate::trial::{Bench, Trial};
 use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Product;
-use netsplit_sim::SettingError;
+use netsplit_sim::{Cause, Param, SettingError};
 
 /// A large cluster has many failures that are alike, so each needs fewer trials.
 const LARGE_CLUSTER_TRIALS: usize = 2;
@@ -46,6 +46,8 @@ pub struct Survey {
     pub(crate) product: Option<&'static Product>,
     /// Whether the runs have longer timeouts than the setup that was asked about.
     pub(crate) has_longer_timeouts: bool,
+    /// Whether that setup has spare nodes, which might be members by now.
+    pub(crate) has_spares: bool,
     groups: Vec<Group>,
     findings: Vec<Finding>,
 }
@@ -63,6 +65,7 @@ impl Survey {
         Ok(Survey {
             groups: if lab.about.no_table.is_empty() { Group::all(&cluster) } else { Vec::new() },
             has_longer_timeouts: has_longer_timeouts(&setup, asked, &*first.run.world),
+            has_spares: has_spares(lab, asked)?,
             cluster,
             healthy: vec![first],
             booted: (1..TRIALS).map(start).collect::<Result<Vec<_>, _>>()?.into_iter(),
@@ -158,10 +161,21 @@ impl Survey {
         self.healthy[0].run.world.verdicts().iter().any(|verdict| verdict.property.is_durability)
     }
 
-    /// Whether the settings give up a property that guards acknowledged data.
-    pub(crate) fn is_durability_given_up(&self) -> bool {
+    /// Returns the settings that give up a property that guards acknowledged data, with their values.
+    pub(crate) fn settings_against_durability(&self) -> Vec<(&'static Param, i64)> {
         let verdicts = self.healthy[0].run.world.verdicts();
-        verdicts.iter().any(|verdict| verdict.property.is_durability && !verdict.given_up_by.is_empty())
+        let guards = verdicts.into_iter().filter(|verdict| verdict.property.is_durability);
+        let mut settings = Vec::new();
+        for cause in guards.flat_map(|verdict| verdict.given_up_by) {
+            match cause {
+                Cause::RuleOff(rule) => settings.push((rule, 0)),
+                Cause::Settings(several) => settings.extend(several),
+                Cause::BrokenAssumption(_) => {}
+            }
+        }
+        settings.sort_by_key(|(param, _)| param.key);
+        settings.dedup_by_key(|(param, _)| param.key);
+        settings
     }
 
     pub(crate) fn findings_in(&self, group: usize) -> impl Iterator<Item = &Finding> {

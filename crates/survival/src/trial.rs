@@ -1,13 +1,18 @@
 //! Injects one failure into one run, and says how that ends.
 
+use crate::exposure::with_exposed_writes;
 use crate::healthy::Healthy;
 use crate::outcome::{Clients, Evidence, Harm};
 use crate::run::{Reading, Run};
 use crate::{Cluster, Failure, Kind, Outcome};
 use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
-use netsplit_sim::{GlyphShape, Input, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
+use netsplit_sim::{GlyphShape, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
 use std::cell::OnceCell;
 use std::rc::Rc;
+
+/// The trial in which a failure is also timed to hit writes that have just been acknowledged. That leaves nothing to
+/// chance, so once is enough.
+const EXPOSING_TURN: usize = 1;
 
 /// One failure at one instant of one seed's run.
 #[derive(Clone, Debug)]
@@ -51,9 +56,20 @@ impl Bench<'_> {
         let placements = failure.placements(self.cluster, turn);
         let placed = if placements.len() > 1 { Clients::Spread } else { Clients::AtHome };
         let has_sited_clients = self.cluster.clients.iter().any(|it| self.cluster.site_of(*it).is_some());
+        let is_exposing = turn == EXPOSING_TURN && !failure.sides[0].is_empty();
+        let exposed =
+            is_exposing.then(|| with_exposed_writes(&self.healthy.run, failure, self.cluster)).flatten();
         for clients in &placements {
-            let outcome = self.play(failure, clients, placed);
+            let mut outcome = self.play(&self.healthy.run, failure, clients, placed);
             runs += 1;
+            if let Some(exposed) = exposed.as_ref().filter(|_| !outcome.is_data_lost) {
+                // That run begins with lost messages, so it has a say about nothing but data.
+                let at_worst = self.play(exposed, failure, clients, placed);
+                runs += 1;
+                if at_worst.is_data_lost {
+                    outcome = at_worst;
+                }
+            }
             // A client may use only the servers of its site, and have landed on the side with most of them.
             let may_be_lucky = has_sited_clients && outcome.sides.iter().all(|side| *side == Some(Working));
             let may_be_unlucky = outcome.harm == Harm::Stopped || clients.iter().any(NodeSet::is_empty);
@@ -77,7 +93,7 @@ impl Bench<'_> {
             && !outcome.is_data_lost
         {
             let clients = [NodeSet::default(), self.cluster.clients.clone().into()];
-            let of_others = self.play(failure, &clients, Clients::OnLargerSide);
+            let of_others = self.play(&self.healthy.run, failure, &clients, Clients::OnLargerSide);
             runs += 1;
             if of_others.harm == outcome.harm {
                 outcome.scenario = of_others.scenario;
@@ -97,10 +113,9 @@ impl Bench<'_> {
         failure.single_nodes().any(|node| node == leader).then(|| Roles { leader: role(leader), peer })
     }
 
-    fn play(&self, failure: &Failure, clients: &[NodeSet], placed: Clients) -> Outcome {
-        let mut run = self.healthy.run.clone();
+    fn play(&self, before: &Run, failure: &Failure, clients: &[NodeSet], placed: Clients) -> Outcome {
+        let mut run = before.clone();
         run.act(failure.inputs(clients));
-        run.act(self.losses_in_crash(failure));
         let struck = run.clone();
         self.healthy.give_work(&mut run);
         run.let_settle();
@@ -151,14 +166,6 @@ impl Bench<'_> {
             has_failed_at_first: harm == Harm::Degraded && !struck.read().shortfall.is_none(),
             evidence: Rc::new(evidence),
         }
-    }
-
-    /// A crash can come after an acknowledgement has left, but before the copies for the other servers have.
-    fn losses_in_crash(&self, failure: &Failure) -> Vec<Input> {
-        let [victims] = &failure.sides[..] else { return Vec::new() };
-        let unsent = self.healthy.unsent.iter().copied();
-        let lost = unsent.filter(|it| victims.contains(it.from) && !self.cluster.clients.contains(&it.to));
-        lost.map(Input::Drop).collect()
     }
 
     /// Returns what has gone wrong in `run` since it was copied from the healthy one.

@@ -1,7 +1,7 @@
 //! Tables that were once false, each with what it has to say.
 
 use super::rows::check_rows;
-use super::{setup, survey_until};
+use super::{placed_in, setup, survey_until};
 use netsplit_survival::{Kind, Row, Table};
 use netsplit_test_support::runs::assert_says;
 
@@ -129,4 +129,71 @@ fn the_summary_names_a_site_and_its_only_server_once() {
 fn clients_stay_with_the_gateway_when_another_node_is_cut_off() {
     let table = table("messaging", &[]);
     assert_says(&row(&table, &["cut pack1 | queue pack2"]).verdict, &["is degraded"]);
+}
+
+/// Returns the table of a replica set whose sites are so close that every secondary would get a write in time.
+fn replica_set_in_three_sites(concern: &str) -> Table {
+    let settings =
+        [("servers", "5"), ("arbiters", "1"), ("w", concern)].map(|(key, it)| (key, it.to_owned()));
+    let mut lines = placed_in(&["East", "East", "West", "West", "North"]);
+    lines.push("slow from=East to=West min=1 max=1".to_owned());
+    let survey = survey_until(&setup("replica-sets", &settings, &lines), |kind, _| kind == Kind::SiteSplit);
+    check_rows(&survey);
+    Table::of(&survey)
+}
+
+#[test]
+fn a_failure_loses_data_if_it_takes_every_member_that_an_acknowledgement_needs() {
+    let table = replica_set_in_three_sites("2");
+    let rows = || table.sections.iter().flat_map(|section| &section.rows);
+    let lossy = rows().filter(|row| row.outcome.is_data_lost() && !row.verdict.starts_with("stops"));
+    let failures = lossy.flat_map(|row| &row.failures).filter(|it| it.sides.len() == 1);
+    assert_eq!(
+        failures.map(|it| it.actions.join(", ")).collect::<Vec<_>>(),
+        ["kill n1, kill n2", "kill n1, kill n3", "kill n1, kill n4", "kill East"]
+    );
+    assert_says(&table.summary, &["It survives any one crash.", "“Write concern (w)” is set to 2"]);
+}
+
+#[test]
+fn no_failure_loses_a_write_that_a_majority_has_acknowledged() {
+    assert_says(&replica_set_in_three_sites("majority").footnote, &["No loss of acknowledged data"]);
+}
+
+#[test]
+fn one_of_two_crashes_is_not_blamed_for_what_takes_both() {
+    let lines = placed_in(&["East", "West", "North"]);
+    let survey = survey_until(&setup("raft", &[("servers", "3".to_owned())], &lines), |_, size| size == 2);
+    assert_eq!(
+        survey.findings().last().expect("two crashes were tried").outcome.status(),
+        "Unavailable. Only 1 of the 3 servers is working, and a majority needs 2."
+    );
+}
+
+#[test]
+fn without_its_link_to_the_controller_kafkas_leader_strands_the_consumers() {
+    let table = table("isr", &[("like", "kafka"), ("brokers", "2")]);
+    let link = labelled(&table, "A link between leader and controller");
+    assert_says(reason(link), &["Consumers get no new records.", "Broker 1"]);
+}
+
+#[test]
+fn the_footnote_says_that_a_node_that_joins_is_left_out() {
+    let footnote = |spares| table_until("placement", &[("outside", spares)], |_, _| true).footnote;
+    assert_says(&footnote("1"), &["joins later"]);
+    assert!(!footnote("0").contains("joins later"));
+}
+
+#[test]
+fn the_only_server_in_the_clients_site_does_not_speak_for_every_leader() {
+    let mut lines = placed_in(&["East", "West", "North"]);
+    lines.extend(["c1", "c2"].map(|client| format!("given {client} site=West")));
+    let settings = [("like", "etcd".to_owned()), ("servers", "3".to_owned())];
+    let survey = survey_until(&setup("raft", &settings, &lines), |kind, _| kind == Kind::Link);
+    check_rows(&survey);
+    let table = Table::of(&survey);
+    let cut_off = table.sections.iter().find(|it| it.kind == Kind::Split).expect("there are splits");
+    let verdict = |label| &cut_off.rows.iter().find(|row| row.label == label).expect("it has a row").verdict;
+    assert_says(verdict("The leader"), &["back in about"]);
+    assert_eq!(verdict("n2"), "stops");
 }

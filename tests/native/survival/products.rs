@@ -230,7 +230,10 @@ fn load_does_not_change_what_cassandra_survives() {
 #[test]
 fn the_summary_warns_of_unclean_elections_and_of_last_write_wins() {
     assert_says(&summary("#/isr?like=kafka&brokers=2&clean_election=off"), &[DATA_AT_RISK]);
-    assert_says(&summary("#/quorum?like=cassandra&nodes=3"), &[DATA_AT_RISK]);
+    assert_says(
+        &summary("#/quorum?like=cassandra&nodes=3"),
+        &[DATA_AT_RISK, "“Keep siblings” is set to off"],
+    );
     assert_says(&summary("#/quorum?nodes=3&siblings=off"), &[DATA_AT_RISK]);
     assert!(!summary("#/quorum?nodes=3").contains(DATA_AT_RISK));
 }

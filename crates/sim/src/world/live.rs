@@ -38,6 +38,10 @@ impl Engine {
         by_age.into_iter().map(|(_, name)| name).collect()
     }
 
+    pub(super) fn messages_in_flight(&self) -> Vec<MessageId> {
+        self.flights.iter().flatten().map(|flight| flight.name).collect()
+    }
+
     fn slowest_delay(&self) -> Micros {
         let rules =
             self.network.effective_rules().iter().chain(&self.network.distances).chain(&self.network.usual);

@@ -384,6 +384,10 @@ impl<P: ProtocolView> Sim for World<P> {
         self.engine().setting_warnings()
     }
 
+    fn messages_in_flight(&self) -> Vec<MessageId> {
+        self.engine().messages_in_flight()
+    }
+
     fn held_messages(&self) -> Vec<MessageId> {
         self.engine().held_messages()
     }

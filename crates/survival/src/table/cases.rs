@@ -16,7 +16,7 @@ pub struct Case<'a> {
     pub failure: &'a Failure,
     pub trials: Vec<&'a Trial>,
     /// The worst of the trials.
-    outcome: Outcome,
+    pub outcome: Outcome,
 }
 
 impl<'a> Case<'a> {

@@ -109,13 +109,26 @@ fn rows_of_leader(findings: &[&Finding]) -> Vec<Row> {
             all_roles.push(roles);
         }
     }
-    let by_roles = || all_roles.iter().map(|roles| Cases(cases(findings, Some(*roles))));
+    let by_roles = || all_roles.iter().map(|roles| Cases(cases_of_roles(findings, *roles)));
     if let [alike] = &Cases::merge(by_roles().collect())[..] {
         let Roles { leader: role, peer } = all_roles[0];
         let label = if peer.is_some() { t!("A link to the {role}", role) } else { t!("The {role}", role) };
         return vec![alike.row(label)];
     }
     by_roles().zip(&all_roles).map(|(cases, roles)| cases.row(label_of_roles(*roles))).collect()
+}
+
+/// A node can matter more than the other leaders for a reason of its own, as when all clients are in its site. Its own
+/// row says so, and it mustn't speak for the role.
+fn cases_of_roles<'a>(findings: &[&'a Finding], roles: Roles) -> Vec<Case<'a>> {
+    let without_role = cases(findings, None);
+    let mut with_role = cases(findings, Some(roles));
+    let mildest = with_role.iter().map(|case| case.outcome.harm).min();
+    with_role.retain(|Case { failure, outcome, .. }| {
+        let is_as_bad = |other: &Case| other.failure == *failure && other.outcome.harm >= outcome.harm;
+        Some(outcome.harm) == mildest || outcome.is_data_lost() || !without_role.iter().any(is_as_bad)
+    });
+    with_role
 }
 
 fn label_of_roles(Roles { leader, peer }: Roles) -> String {

@@ -3,7 +3,7 @@
 use super::{NAMES_MAX, complete_groups, verdict};
 use crate::outcome::Harm;
 use crate::{Failure, Finding, Kind, Outcome, Survey};
-use netsplit_sim::{names_in_words, sentences};
+use netsplit_sim::{Param, names_in_words, sentences};
 use netsplit_text::{t, tn, tr};
 
 /// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
@@ -24,7 +24,7 @@ pub fn summary(survey: &Survey) -> String {
     }
     let margin = margin(survey, baseline);
     let weak_points = weak_points(survey, baseline);
-    sentences(&[&flaw, &margin, &weak_points, &services(survey), risk(survey, baseline)])
+    sentences(&[&flaw, &margin, &weak_points, &services(survey), &risk(survey, baseline)])
 }
 
 fn services(survey: &Survey) -> String {
@@ -41,12 +41,18 @@ fn services(survey: &Survey) -> String {
 }
 
 /// The runs can miss a loss that needs bad timing or a series of failures, so the lab is asked too.
-fn risk(survey: &Survey, baseline: &Outcome) -> &'static str {
+fn risk(survey: &Survey, baseline: &Outcome) -> String {
     let was_seen = survey.findings().iter().any(|finding| finding.outcome.is_data_lost());
-    if was_seen && !baseline.is_data_lost() || survey.is_durability_given_up() {
-        t!("With these settings, acknowledged data can be lost.")
-    } else {
-        ""
+    let is_news = was_seen && !baseline.is_data_lost();
+    let warning = t!("With these settings, acknowledged data can be lost.");
+    let describe = |(param, value): &(&Param, i64)| {
+        t!("“{setting}” is set to {value}", setting = tr(param.label), value = param.format_with_unit(*value))
+    };
+    let causes: Vec<String> = survey.settings_against_durability().iter().map(describe).collect();
+    match (causes.is_empty(), is_news) {
+        (false, _) => sentences(&[warning, &t!("Cause: {settings}.", settings = causes.join("; "))]),
+        (true, true) => warning.to_owned(),
+        (true, false) => String::new(),
     }
 }
 
@@ -195,7 +201,18 @@ pub fn footnote(survey: &Survey) -> String {
     } else {
         t!("The table is based on {runs} runs.", runs)
     };
-    sentences(&[&losses, &timing(survey), tr(survey.lab.about.caveat), &services_in_splits(survey)])
+    let caveat = tr(survey.lab.about.caveat);
+    sentences(&[&losses, &timing(survey), spares(survey), caveat, &services_in_splits(survey)])
+}
+
+fn spares(survey: &Survey) -> &'static str {
+    if survey.has_spares {
+        t!(
+            "The table is about the members that the run starts with. It leaves out any node that joins later."
+        )
+    } else {
+        ""
+    }
 }
 
 /// Says which timeouts the runs had, and which product they follow.
