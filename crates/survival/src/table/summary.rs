@@ -50,7 +50,9 @@ fn risk(survey: &Survey, baseline: &Outcome) -> String {
     };
     let causes: Vec<String> = survey.settings_against_durability().iter().map(describe).collect();
     match (causes.is_empty(), is_news) {
-        (false, _) => sentences(&[warning, &t!("Cause: {settings}.", settings = causes.join("; "))]),
+        (false, _) => {
+            sentences(&[warning, &t!("One reason is that {settings}.", settings = causes.join("; "))])
+        }
         (true, true) => warning.to_owned(),
         (true, false) => String::new(),
     }
