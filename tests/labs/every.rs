@@ -20,7 +20,7 @@ macro_rules! common_tests {
             quick the_lab_shows_a_non_routine_message_within_three_seconds if all_files,
             quick the_lab_opens_on_its_subject if subject,
             quick a_lab_does_not_pause_at_the_end_of_its_opening_scene,
-            shipping every_scene_reaches_its_key_moment_in_time,
+            shipping every_scene_reaches_its_key_moment_within_ten_seconds_plus_reading,
             shipping every_scene_starts_before_its_fault_runs_long_enough_and_pauses,
             quick every_challenge_pauses_for_the_reader_and_can_be_won_from_there,
             quick undo_restores_the_previous_frame,

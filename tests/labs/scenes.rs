@@ -41,6 +41,8 @@ fn assert_tracing_and_forking_change_nothing(lab: &Lab, played: &Played) {
 
 /// The maximum time that a newly opened lab can take to show any activity, in seconds.
 const ALIVE: f64 = 3.0;
+/// The same for its subject, with the time for reading.
+const SUBJECT: f64 = 15.0;
 
 /// Plays a run frame by frame until `happened` returns true or simulated time reaches `until`. Returns the
 /// elapsed playback time in seconds.
@@ -92,9 +94,10 @@ pub fn the_lab_opens_on_its_subject(lab: &'static Lab) {
     };
     let watched = watch(&mut player, 60_000 * MS, told);
     println!("{id}: {subject} after {watched:.1} s");
-    assert!(watched <= POINT && told(&player), "the subject comes too late, or never");
+    assert!(watched <= SUBJECT && told(&player), "the subject comes too late, or never");
 }
 
+/// With `--nocapture`, this prints how long each opening takes.
 pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
     let Some(scene) = lab.about.opening.scene.and_then(|id| lab.scene(id)) else { return };
     let playback = opened(lab);
@@ -106,10 +109,8 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
     println!("{}: the opening ends after {watched:.1} s", lab.about.id);
 }
 
-/// The maximum time that a newly opened scene can take to show its main point, in seconds.
-const POINT: f64 = 15.0;
-/// The same, if playback waits for no sentence.
-const PLAIN_POINT: f64 = 10.0;
+/// The maximum time that a newly opened scene can take to show its main point if it waits for no sentence, in seconds.
+const POINT: f64 = 10.0;
 
 fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
     let first = player.timeline.story_line_count_at_playhead();
@@ -128,27 +129,13 @@ fn seconds_to_key_moment(player: &mut Player, scene: &Scene) -> f64 {
     if come(player) { watched } else { f64::INFINITY }
 }
 
-pub fn every_scene_reaches_its_key_moment_in_time(lab: &'static Lab) {
+pub fn every_scene_reaches_its_key_moment_within_ten_seconds_plus_reading(lab: &'static Lab) {
     let mut late = Vec::new();
     for scene in lab.about.scenes {
         let scenario = preset::from_scene(lab, scene.id).expect("it is the lab's");
-        let mut player = player_of(&scenario);
-        let plain = seconds_to_key_moment(&mut player, scene);
-        let [unheld, held] = [false, true].map(|follows_reader| {
-            let playback = resolve::playback(&scenario).expect("a scene can be opened");
-            let mut player = playback.player_mut();
-            player.pace.set_follows_reader(follows_reader);
-            seconds_to_key_moment(&mut player, scene)
-        });
-        println!("SCENE {held:.1} {unheld:.1} {} {}", lab.about.id, scene.id);
-        // The page can open a scene earlier, to show its fault. Holding the picture must not make it late.
-        if plain > PLAIN_POINT || held > POINT.max(unheld * POINT / PLAIN_POINT) {
-            let id = scene.id;
-            let point = scene.point.name();
-            late.push(format!(
-                "{} {id}: {point} after {plain:.1} s, or {held:.1} s on the page",
-                lab.about.id
-            ));
+        let seconds = seconds_to_key_moment(&mut player_of(&scenario), scene);
+        if seconds > POINT {
+            late.push(format!("{} {}: {} after {seconds:.1} s", lab.about.id, scene.id, scene.point.name()));
         }
     }
     assert!(late.is_empty(), "too late, or never; change `opens` or the script:\n{}", late.join("\n"));

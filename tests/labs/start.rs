@@ -26,8 +26,8 @@ const BUTTON_CHARACTERS_MAX: usize = 28;
 const FIRST_SCREEN_WORDS_MAX: usize = 45;
 const OUTCOME_WORDS_MAX: usize = 30;
 const FRAME_SECONDS: f64 = 0.05;
-/// The page aims for six seconds, but can only estimate them.
-const WATCH_SECONDS_MAX: f64 = 15.0;
+/// The page aims for six seconds, and adds the time for reading about the faults and the first milestones.
+const WATCH_SECONDS_MAX: f64 = 20.0;
 /// How long visitors wait before each of their clicks. The first number is in hundredths of the opening scene, and the
 /// others are in hundredths of [`a_while`].
 const DELAYS: [[u64; 4]; 5] =
@@ -92,14 +92,13 @@ impl Visit {
         self.tour.take(&mut self.playback)?;
         let mut seconds = 0.0;
         while matches!(self.position(), Position::During(_)) {
-            if seconds > 9.0 * WATCH_SECONDS_MAX {
+            if seconds > WATCH_SECONDS_MAX {
                 return Err(format!("it takes more than {WATCH_SECONDS_MAX} s to watch"));
             }
             let outcome = self.playback.advance_by_real_seconds(FRAME_SECONDS, || 0.0);
             self.tour.follow(&mut self.playback, outcome);
             seconds += FRAME_SECONDS;
         }
-        println!("TOUR {seconds:.1} {:?}", self.playback.player().lab());
         Ok(())
     }
 

@@ -42,7 +42,7 @@ pub struct Scene {
     /// The event that the scene demonstrates: a milestone, another story sentence, or the violation of a
     /// property.
     pub point: Aim<&'static str>,
-    /// The time at which playback starts, in µs, chosen so that the reader sees `point` within 15 seconds.
+    /// The time at which playback starts, in µs, chosen so that the reader sees `point` within ten seconds.
     /// If the first crash, pause or partition comes before this time, the lab's page shows that fault first
     /// and then fast-forwards.
     pub opens: Micros,

@@ -20,7 +20,7 @@ use plan::{Action, Beat, Plan, actions, copy, until};
 use runs::Runs;
 use std::collections::VecDeque;
 
-/// An invitation that would take longer to watch is sped up.
+/// An invitation that would take longer to watch, apart from reading its sentences, is sped up.
 const WATCH_SECONDS_MAX: f64 = 6.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

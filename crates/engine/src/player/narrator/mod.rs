@@ -92,21 +92,17 @@ impl Narrator {
     }
 
     pub(super) fn own_action<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<OwnAction<'a>> {
-        self.own_action_beside(timeline, pace, self.narration.sentence(timeline))
-    }
-
-    fn own_action_beside<'a>(
-        &self,
-        timeline: &'a Timeline,
-        pace: &Pace,
-        sentence: Option<&'a StoryRecord>,
-    ) -> Option<OwnAction<'a>> {
         // The status takes a forecast, which a figure might need for nothing else.
         if timeline.is_catching_up() || own_action::recent_actions(timeline).is_empty() {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
-        self.own_action.find(timeline, sentence, &report.service, self.status.reach())
+        self.own_action.find(
+            timeline,
+            self.narration.sentence(timeline),
+            &report.service,
+            self.status.reach(),
+        )
     }
 
     /// Stops choosing sentences and waiting for them, in a copy of a run that nobody reads.
@@ -124,16 +120,7 @@ impl Narrator {
     }
 
     pub(super) fn after_tick(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) {
-        if self.omits_sentences {
-            return;
-        }
-        let mut narration = std::mem::take(&mut self.narration);
-        let own_step = || {
-            let own = pace.waits_for_reader().then(|| self.own_action_beside(timeline, pace, None))??;
-            own.step.or(own.outcome)
-        };
-        let is_new = narration.choose(timeline, pace, seconds, own_step);
-        self.narration = narration;
+        let is_new = !self.omits_sentences && self.narration.choose(timeline, pace, seconds);
         self.revision += u64::from(is_new);
     }
 

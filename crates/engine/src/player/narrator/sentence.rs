@@ -4,12 +4,13 @@
 //! A sentence is either skipped, or stays until it has been read. Playback waits for faults and for new milestones,
 //! however long that takes. Any other line is told only if the pace can spare the time.
 
+use super::own_action::recent_actions;
 use super::truth::{SEARCHED_MAX, changes_the_situation, contradicted_at, is_true};
 use crate::player::pace::{Pace, Speed, SpeedMode};
 use crate::player::queries::latest_story_line;
 use crate::player::timeline::Timeline;
 use netsplit_kit::lab::Aim;
-use netsplit_sim::{Label, Micros, StoryRecord, Trace, When, first_index_where};
+use netsplit_sim::{EventKind, Label, Micros, StoryRecord, Trace, When, first_index_where};
 
 /// The usual limit for subtitles.
 pub const WORDS_PER_SECOND: f64 = 3.0;
@@ -26,6 +27,8 @@ const RESERVE_SECONDS: f64 = 1.0;
 const FAULT_SECONDS_MAX: f64 = 4.7;
 /// Lines that are less than this share of the longest message delay apart are told as if they were simultaneous.
 const SIMULTANEOUS_SHARE: f64 = 0.2;
+/// For how many messages in a row the reader's request is followed.
+const HOPS_MAX: usize = 16;
 /// How many of the latest lines can become the next sentence.
 const CANDIDATES_MAX: usize = 12;
 
@@ -61,7 +64,7 @@ fn reading_seconds(timeline: &Timeline, told: &StoryRecord) -> f64 {
 
 /// Whether a line is news again after each fault: a milestone that changes a node's role, or the point of the scene.
 fn is_turning_point(timeline: &Timeline, told: &StoryRecord) -> bool {
-    let point = timeline.current_branch().untouched_scene().map(|scene| scene.point);
+    let point = timeline.current_branch().untouched_scene().map(|scene| &scene.point);
     matches!(point, Some(Aim::Reach(name)) if told.line.has_id_or_milestone(name))
         || told.line.milestone.is_some() && changes_a_role(timeline.trace(), told)
 }
@@ -71,6 +74,20 @@ fn changes_a_role(trace: &Trace, told: &StoryRecord) -> bool {
     let event = told.when.events;
     let first = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|it| it.events >= event));
     changes.get(first).is_some_and(|it| it.events == event)
+}
+
+/// Whether a chain of messages leads from the reader's latest command to a line.
+fn is_set_off_by_reader(timeline: &Timeline, told: &StoryRecord) -> bool {
+    let actions = recent_actions(timeline);
+    let Some((_, command)) = actions.iter().find(|(_, timed)| timed.input.command().is_some()) else {
+        return false;
+    };
+    let taken_in = command.when.events + 1;
+    let sender = |number: &u64| {
+        let event = timeline.trace().event(*number)?;
+        event.cause.filter(|cause| *cause >= taken_in && matches!(event.kind, EventKind::Deliver(_)))
+    };
+    std::iter::successors(told.event, sender).take(HOPS_MAX).any(|event| event == taken_in)
 }
 
 fn line_at(timeline: &Timeline, index: usize) -> Option<Line<'_>> {
@@ -137,15 +154,8 @@ impl Narration {
         }
     }
 
-    /// Chooses the sentence after a tick that lasted `seconds`, and returns whether it is a new one. `own_step` finds
-    /// the latest line about the reader's request, which goes before other lines that could be skipped.
-    pub fn choose<'a>(
-        &mut self,
-        timeline: &'a Timeline,
-        pace: &Pace,
-        seconds: f64,
-        own_step: impl FnOnce() -> Option<&'a StoryRecord>,
-    ) -> bool {
+    /// Chooses the sentence after a tick that lasted `seconds`, and returns whether it is a new one.
+    pub fn choose(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) -> bool {
         if pace.mode() != SpeedMode::Automatic {
             *self = Narration::default();
             return false;
@@ -158,7 +168,7 @@ impl Narration {
         let chosen = match owed {
             // Where playback doesn't wait for the reader, a fault can't wait either.
             Some(_) if !is_being_read || !pace.waits_for_reader() => owed,
-            None if !is_being_read && self.next < count => self.affordable_line(timeline, pace, own_step()),
+            None if !is_being_read && self.next < count => self.affordable_line(timeline, pace),
             _ => return false,
         };
         match chosen {
@@ -232,16 +242,12 @@ impl Narration {
         Some(told.when)
     }
 
-    /// Returns the best of the lines that have just been passed, among those that there is time for.
-    fn affordable_line<'a>(
-        &self,
-        timeline: &'a Timeline,
-        pace: &Pace,
-        own_step: Option<&StoryRecord>,
-    ) -> Option<Line<'a>> {
+    /// Returns the best of the lines that have just been passed, among those that there is time for. The reader's
+    /// request goes first.
+    fn affordable_line<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<Line<'a>> {
         let count = timeline.story_line_count_at_playhead();
         let passed = timeline.trace().story_lines(self.next.max(count.saturating_sub(CANDIDATES_MAX))..count);
-        let is_own = |told: &StoryRecord| own_step.is_some_and(|step| std::ptr::eq(step, told));
+        let is_own = |told: &StoryRecord| is_set_off_by_reader(timeline, told);
         passed
             .filter(|(_, told)| !pace.has_left_behind(timeline, told) && !self.is_fan_out(timeline, told))
             .filter(|(index, told)| is_true(timeline, *index, told))
