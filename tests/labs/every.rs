@@ -32,6 +32,10 @@ macro_rules! common_tests {
             shipping the_opening_tells_each_milestone_when_it_first_occurs,
             shipping the_subject_is_marked_and_no_label_flickers,
         }
+        tests_from! { counted, $id:
+            shipping every_index_that_a_sentence_cites_is_drawn,
+            quick a_card_is_grey_exactly_if_its_node_has_crashed,
+        }
         tests_from! { stage, $id:
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,

@@ -14,6 +14,7 @@ mod by_lab;
 mod casualties;
 mod challenges;
 mod chapters;
+mod counted;
 mod demonstrations;
 mod disks;
 mod durability;

@@ -25,7 +25,7 @@ impl LogDisplay<'_> {
             state: if index <= self.answered { CellState::Solid } else { CellState::Pending },
             ..cell(entry, index, (self.number)(index, entry))
         });
-        Part::Log(netsplit_sim::Log { cells: cells.collect(), marks: Vec::new() })
+        Part::Log(netsplit_sim::Log::new(cells.collect()))
     }
 
     /// Returns the cells for the entries from index `first` onwards.

@@ -265,8 +265,8 @@ fn trim(card: &mut Card, keeps: &dyn Fn(&str) -> bool) {
             trim_part(&mut card.parts[nth], keeps);
         }
     }
-    if let Some(footer) = &mut card.footer {
-        trim_part(footer, keeps);
+    for part in card.footer.iter_mut().chain(&mut card.header_tally) {
+        trim_part(part, keeps);
     }
 }
 
@@ -279,7 +279,7 @@ fn trim_part(part: &mut Part, keeps: &dyn Fn(&str) -> bool) {
         }
         Part::Note(note) => {
             if !keeps(&note.text) {
-                *note = Note { has_two_lines: note.has_two_lines, ..Note::default() };
+                *note = Note { text: String::new(), tone: None, since: None, until: None, ..*note };
             }
         }
         Part::Gauge(gauge) => {
@@ -345,7 +345,7 @@ fn labels_of(part: &mut Part) -> Vec<&mut String> {
     match part {
         Part::Value(text, _) | Part::Divider(text) => vec![text],
         Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
-        Part::Tally(votes) => vec![&mut votes.label],
+        Part::Tally(votes) => vec![&mut votes.label, &mut votes.short_label],
         _ => Vec::new(),
     }
 }

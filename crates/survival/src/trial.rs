@@ -140,6 +140,7 @@ impl Bench<'_> {
             Partial if reading.shortfall.is_none() => Harm::Degraded,
             // If nodes that serve themselves break a guarantee, as two leaders do, no side can be said to work.
             Partial if self.cluster.clients.is_empty() && !damage.violations.is_empty() => Harm::Partial,
+            Partial if is_served_in_vain(failure, &sides, &reading) => Harm::Partial,
             Partial => partial_harm(&sides),
             state => Harm::of(state),
         };
@@ -221,6 +222,16 @@ fn partial_harm(sides: &[Option<ServiceState>]) -> Harm {
         [Some(Blocked), Some(Working)] => Harm::OneSide(Some(1)),
         _ => Harm::Partial,
     }
+}
+
+/// Whether a side serves its users although the lab says that it doesn't work, as when a deposed leader still
+/// acknowledges writes.
+fn is_served_in_vain(failure: &Failure, sides: &[Option<ServiceState>], reading: &Reading) -> bool {
+    let mut served = failure.sides.iter().zip(sides).filter(|(_, state)| **state == Some(Working));
+    served.any(|(servers, _)| {
+        let mut notes = reading.status.sides.iter();
+        notes.any(|note| !note.is_working && servers.iter().all(|node| note.nodes.contains(node)))
+    })
 }
 
 fn state_of_side(servers: &NodeSet, clients: &NodeSet, reading: &Reading) -> Option<ServiceState> {

@@ -61,6 +61,10 @@ fn to_text(found: &Table) -> String {
     if !found.footnote.is_empty() {
         paragraphs.push(format!("{}\n", found.footnote));
     }
+    if progress::is_interrupted() {
+        paragraphs
+            .push(format!("{}\n", t!("This table is incomplete, because the command was interrupted.")));
+    }
     paragraphs.join("\n")
 }
 

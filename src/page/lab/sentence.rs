@@ -3,7 +3,7 @@
 
 use netsplit_draw::class::class;
 use netsplit_draw::stage::content::look::Highlights;
-use netsplit_draw::stage::primitives::shape::{Style, hue, tone_class, tone_or_grey};
+use netsplit_draw::stage::primitives::shape::{Style, card_tone, hue, tone_class};
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
 use netsplit_engine::player::{Fate, OwnAction, Player, queries};
 use netsplit_sim::{Card, Health, MS, NodeFrame, SentencePart, StoryRecord, Tone, format_decimal};
@@ -155,10 +155,10 @@ fn names_view(player: &Player, text: &str) -> Html {
 
 fn colours(card: &Card, node: &NodeFrame) -> Style {
     match card.hue {
-        _ if node.health == Health::Crashed => ("", tone_or_grey(None)),
+        _ if node.health == Health::Crashed => ("", card_tone(None, node.health)),
         _ if node.fault.is_some() => ("", tone_class(Tone::Byzantine)),
         Some(number) => ("hued", hue(number)),
-        None => ("", tone_or_grey(card.tone)),
+        None => ("", card_tone(card.tone, node.health)),
     }
 }
 

@@ -67,7 +67,8 @@ fn a_request_is_followed_while_work_waits_and_its_outcome_stays_until_the_next_a
     }
     let outcome = text(&player);
     assert!(
-        outcome.starts_with(&format!("Your request “{label}” succeeded.")) && outcome.ends_with("is done."),
+        outcome.starts_with(&format!("Your request “{label}” succeeded."))
+            && outcome.contains("acknowledgement for"),
         "{outcome}"
     );
     wait(&mut player, 3_000);

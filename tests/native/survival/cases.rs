@@ -178,6 +178,16 @@ fn without_its_link_to_the_controller_kafkas_leader_strands_the_consumers() {
 }
 
 #[test]
+fn a_side_whose_acknowledged_records_are_discarded_is_not_the_one_that_works() {
+    let places = [("b1", "East"), ("p1", "East"), ("b2", "West"), ("b3", "West"), ("k1", "West")];
+    let lines = places.map(|(node, site)| format!("given {node} site={site}"));
+    let settings =
+        [("like", "kafka"), ("acks", "1"), ("producers", "1")].map(|(key, it)| (key, it.to_owned()));
+    let table = Table::of(&survey_until(&setup("isr", &settings, &lines), |kind, _| kind == Kind::Split));
+    assert_eq!(labelled(&table, "East | West").verdict, "works only in part, and loses data");
+}
+
+#[test]
 fn the_footnote_says_that_a_node_that_joins_is_left_out() {
     let footnote = |spares| table_until("placement", &[("outside", spares)], |_, _| true).footnote;
     assert_says(&footnote("1"), &["joins later"]);

@@ -104,7 +104,12 @@ fn body(card: &Card) -> &[Part] {
 }
 
 fn kinds_in(card: &Card) -> impl Iterator<Item = &'static str> {
-    let parts = body(card).iter().chain(&card.footer).filter(|part| !part.is_blank()).map(kind_of_part);
+    let parts = body(card)
+        .iter()
+        .chain(&card.footer)
+        .chain(&card.header_tally)
+        .filter(|part| !part.is_blank())
+        .map(kind_of_part);
     let is_speaker = matches!(card.form, CardForm::Person | CardForm::Crowd) && !card.is_silent;
     let others = [(TIMER, card.timeout.is_some()), (QUEUE, card.queue.is_some()), (BUBBLES, is_speaker)];
     parts.chain(others.into_iter().filter_map(|(kind, is_there)| is_there.then_some(kind)))
@@ -210,6 +215,7 @@ impl Omissions {
         if let Some(Part::Note(_) | Part::Tally(_)) = card.footer.take_if(|footer| self.hides_part(footer)) {
             card.footer = Some(Part::Note(Note::default()));
         }
+        card.header_tally.take_if(|tally| self.hides_part(tally));
         if card.form != CardForm::Sheet {
             self.trim_body(card);
         }
@@ -222,7 +228,11 @@ impl Omissions {
         for (nth, mut part) in std::mem::take(&mut card.parts).into_iter().enumerate() {
             if self.hides_part(&part) {
                 // So can a row and a tally at the end, where a blank row isn't drawn.
-                let takes_turns = nth + 1 == count && matches!(part, Part::Row(_) | Part::Tally(_));
+                let is_row_high = matches!(
+                    part,
+                    Part::Row(_) | Part::Tally(_) | Part::Note(Note { has_tally_height: true, .. })
+                );
+                let takes_turns = nth + 1 == count && is_row_high;
                 card.parts.extend(takes_turns.then(|| Part::Row(Row::default())));
                 continue;
             }

@@ -4,7 +4,7 @@ use super::{Row, verdict};
 use crate::outcome::{Clients, Harm};
 use crate::trial::Trial;
 use crate::{Failure, Finding, Kind, Outcome};
-use netsplit_sim::sentences;
+use netsplit_sim::{ServiceState, sentences};
 use netsplit_text::t;
 use std::rc::Rc;
 
@@ -130,10 +130,13 @@ fn reason(outcome: &Outcome, failure: &Failure) -> Option<String> {
         Harm::OneSide(_) if evidence.clients == Clients::Spread => "",
         _ => outcome.status(),
     };
-    let clients = if evidence.clients == Clients::OnLargerSide && !status.is_empty() {
-        t!("No client is among the nodes that are cut off.")
-    } else {
-        ""
+    let are_others_served = failure.kind == Kind::Split
+        && outcome.sides == [Some(ServiceState::Partial), Some(ServiceState::Working)];
+    let clients = match evidence.clients {
+        _ if status.is_empty() => "",
+        Clients::OnLargerSide => t!("No client is among the nodes that are cut off."),
+        Clients::Spread if are_others_served => t!("Only the clients that are cut off too are affected."),
+        Clients::Spread | Clients::AtHome => "",
     };
     let reason = sentences(&[status, clients, evidence.damage.as_deref().unwrap_or_default()]);
     (!reason.is_empty()).then_some(reason)

@@ -99,7 +99,7 @@ const EXPORTS: [(&str, &str); 18] = [
         "export const look = (node) => ({\n  icon: \"database\", group: \"Rack 1\", timeout: \"election\",\n});",
         msg!(
             "`icon` and `status` change the card's header, and nodes with the same `group` share a \
-                 region. `timeout` names a timer to show as a bar, `queue` lists the times at which \
+                 region. `timeout` names a timer to show as a ring, `queue` lists the times at which \
                  waiting requests arrived, and `bubble` is what a client says."
         ),
     ),

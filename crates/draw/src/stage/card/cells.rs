@@ -20,6 +20,8 @@ const TWO_LINES: f64 = 32.0;
 const HALF_LINE: f64 = 7.6;
 /// The room for the number of cells that don't fit.
 const COUNT: f64 = 20.0;
+/// A cell that had to be narrower than this is counted instead.
+const CELL_MIN: f64 = 18.0;
 /// How far something can stick out and still count as fitting.
 pub const ROUNDING: f64 = 0.5;
 /// The room that an entry of a vector clock needs in a card: enough for four digits.
@@ -71,30 +73,41 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     }
 }
 
+fn note_width(cell: &Cell) -> f64 {
+    cell.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + NOTE_PADDING)
+}
+
+/// Returns the width in which [`flow`] draws all of the cells on one line.
+pub fn line_width(cells: &[Cell]) -> f64 {
+    cells.iter().map(|cell| cell_width(cell) + note_width(cell) + GAP).sum::<f64>() - GAP
+}
+
 /// Draws cells with their notes from left to right, wrapping within `rect`. Those that don't fit are counted.
 pub fn flow(out: &mut Shapes, cells: &[Cell], rect: Rect) {
     let height = CELL_HEIGHT.min(rect.height);
     let mut at = rect.at + Point::new(0.0, ((rect.height - height) / 2.0).min(1.0));
     for (nth, one) in cells.iter().enumerate() {
-        let note = one.note.as_ref().map_or(0.0, |note| Font::SmallBold.width(&note.text) + NOTE_PADDING);
+        let note = note_width(one);
         let has_next_line = at.y + 2.0 * height + LINE_GAP <= rect.bottom() + ROUNDING;
-        let is_followed = nth + 1 < cells.len() && !has_next_line;
-        // Even the first cell leaves room to count the others.
-        let width = cell_width(one)
-            .min((rect.width - if is_followed { COUNT - GAP } else { 0.0 }).max(CELL_HEIGHT))
-            .min(rect.width);
-        if at.x + width + note + if is_followed { COUNT } else { 0.0 } > rect.right() + ROUNDING
-            && at.x > rect.at.x
-        {
-            if !has_next_line {
-                let rest = format!("+{}", cells.len() - nth);
-                let at = at + Point::new(0.0, height / 2.0);
-                if at.x + Font::Small.width(&rest) <= rect.right() + 2.0 * GAP {
-                    out.text(&rest, at, Align::Start, Font::Small, ("muted", ""));
-                }
-                return;
-            }
+        let count = if nth + 1 < cells.len() && !has_next_line { COUNT } else { 0.0 };
+        // The first cell of a line shrinks, so that there is room to count the others.
+        let room = rect.width - (count - GAP).max(0.0);
+        let width = cell_width(one).min(room);
+        let is_full = at.x > rect.at.x && at.x + width + note + count > rect.right() + ROUNDING;
+        if is_full && has_next_line {
             at = Point::new(rect.at.x, at.y + height + LINE_GAP);
+        } else if is_full || room < CELL_MIN {
+            let rest = format!("+{}", cells.len() - nth);
+            let room = rect.right() + 2.0 * GAP - at.x;
+            out.text_within(
+                &rest,
+                room,
+                at + Point::new(0.0, height / 2.0),
+                Align::Start,
+                Font::Small,
+                ("muted", ""),
+            );
+            return;
         }
         cell(out, one, Rect::new(at.x, at.y, width, height), true);
         if let Some(words) = &one.note {

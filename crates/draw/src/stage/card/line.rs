@@ -3,8 +3,8 @@
 use super::line_size::{BADGE, CORNER, name_font, name_width};
 use super::size::{PART_GAP, TALL_ROW, is_person, parts_height, shown_parts};
 use super::{
-    CardContext, CardDrawing, CardSize, TIMEOUT, clock_room, edge_style, name_style, person, status,
-    status_piece,
+    BADGE_SCALE, CardContext, CardDrawing, CardSize, clock_room, edge_style, is_icon_news, name_style,
+    person, status, status_piece,
 };
 use crate::numbers::px;
 use crate::stage::layout::Detail;
@@ -13,6 +13,9 @@ use crate::stage::primitives::measures::{GAP, HAIR};
 use crate::stage::primitives::shape::Align;
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{Card, CardForm};
+
+/// The radius of a timeout's ring, which takes the place of the badge, in px.
+const RING: f64 = 6.0;
 
 /// Draws the line. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, cx: CardContext) {
@@ -55,7 +58,6 @@ fn draw_name(out: &mut CardDrawing, card: &Card, rect: Rect, has_subject: bool, 
     let data =
         format!("M{0} 0H{radius}{arc} -{radius} {radius}v{side}{arc} {radius} {radius}H{0}Z", px(rect.width));
     out.ground.path(data, name_style(card, cx));
-    out.timeout_track = Some(Rect::new(CORNER, rect.height - TIMEOUT, rect.width - CORNER, TIMEOUT));
 
     let status = status(card, cx);
     let has_room = has_subject && rect.height >= TALL_ROW;
@@ -63,7 +65,11 @@ fn draw_name(out: &mut CardDrawing, card: &Card, rect: Rect, has_subject: bool, 
     let rise = if below.is_empty() { 0.0 } else { Font::Name.height() / 2.0 - 1.0 };
     let start = Point::new(CORNER, rect.middle().y - rise);
     let used = out.contents.text(&card.title, start, Align::Start, name_font(card), ("", ""));
-    out.badge(card, start + Point::new(used + HAIR / 2.0 + BADGE / 2.0, 0.0), cx);
+    let badge = start + Point::new(used + HAIR / 2.0 + BADGE / 2.0, 0.0);
+    let shrink = out.place_timeout(card, badge, RING);
+    if is_icon_news(card, cx) {
+        out.icon(card, badge, BADGE_SCALE * shrink, cx);
+    }
     let at = start + Point::new(0.0, Font::Name.height() - HAIR);
     let style = (if card.hue.is_some() { "" } else { "toned" }, "");
     out.contents.text(below, at, Align::Start, Font::SmallBold, style);

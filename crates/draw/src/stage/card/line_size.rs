@@ -52,7 +52,10 @@ pub fn subject_width(usual: f64, name: f64, widen: f64) -> f64 {
 pub fn lowered(part: &Part) -> Part {
     let mut part = part.clone();
     match &mut part {
-        Part::Log(log) => log.marks.iter_mut().for_each(|mark| mark.label.clear()),
+        Part::Log(log) => {
+            log.is_numbered = false;
+            log.marks.iter_mut().for_each(|mark| mark.label.clear());
+        }
         Part::Row(row) => row.is_large = false,
         Part::Cells { lines, .. } | Part::Tags { lines, .. } => *lines = 1,
         Part::Document { lines, .. } => *lines = (*lines).min(2),

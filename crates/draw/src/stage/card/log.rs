@@ -2,6 +2,7 @@
 //! entries line up.
 
 use super::cells::{cell, cell_width};
+use super::size::LOG_NUMBERS;
 use super::{CardContext, CardDrawing};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -141,6 +142,8 @@ impl LogWindow {
 
 pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     let CardContext { grid, name, is_cramped, .. } = cx;
+    let above = if log.is_numbered { LOG_NUMBERS } else { 0.0 };
+    let rect = Rect { height: rect.height - above, ..rect.moved(Point::new(0.0, above)) };
     let window = grid.window(log, rect, out.detail == Detail::Line);
     let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));
     let mut filled = Vec::new();
@@ -161,10 +164,33 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
         let at = Point::new(rect.at.x + COUNT / 2.0 - GAP, rect.middle().y);
         out.contents.text(&text, at, Align::Middle, Font::Small, ("muted", ""));
     }
+    if log.is_numbered {
+        out.contents.group(vec![("data-indices", name.to_owned())], indices(&window, grid.last.max(1)));
+    }
     for one in &log.marks {
         mark(out, one, &window, is_cramped);
     }
     out.log = Some(window);
+}
+
+/// Writes each slot's index above it, up to `last`. If the numbers are too long for that, every other one is left out.
+fn indices(window: &LogWindow, last: u64) -> Shapes {
+    let room = window.step - GAP;
+    let every = if Font::Small.width(&last.to_string()) * CONDENSED <= room { 1 } else { 2 };
+    let mut out = Shapes::default();
+    for index in (window.first..=last).step_by(every) {
+        let Some(slot) = window.slot(index) else { break };
+        let at = Point::new(slot.middle().x, slot.at.y - Font::Small.height() / 2.0);
+        out.text_within(
+            &index.to_string(),
+            room * every as f64,
+            at,
+            Align::Middle,
+            Font::Small,
+            ("muted", ""),
+        );
+    }
+    out
 }
 
 fn drawn(one: &Cell, slot: Rect, has_only_term: bool) -> Shapes {

@@ -17,18 +17,22 @@ mod person;
 mod queue;
 mod size;
 mod table;
+mod tally;
+mod timeout;
 
 pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
 pub use log::{LogGrid, LogWindow};
 pub use meters::clock_error;
 pub use parts::{duration, note, note_text};
 pub use size::{CardSize, fitted, fitted_layout};
+pub use tally::Tally;
+pub use timeout::TimeoutRing;
 
 use super::layout::{Detail, Layout, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
 use super::primitives::measures::{GAP, HAIR, SMALL_CORNER, USUAL_NAME};
-use super::primitives::shape::{Align, Shapes, Style, Text, hue, tone_or_grey};
+use super::primitives::shape::{Align, Shapes, Style, Text, card_tone, hue};
 use super::primitives::text::{CONDENSED, Font};
 use crate::numbers::px;
 use netsplit_sim::{ByzantineFault, Card, CardForm, Health, Icon, Part, Tone};
@@ -46,9 +50,13 @@ const SWATCH: f64 = 19.0;
 /// The scale of a header's icon, and of the badge on a smaller form.
 const ICON_SCALE: f64 = 0.9;
 const BADGE_SCALE: f64 = 0.75;
-/// The thickness of a timeout's bar.
-const TIMEOUT: f64 = 3.0;
-/// A timer that keeps being reset would only distract, so its bar stays pale while this share of it is left.
+/// The radius of the ring around a header's icon, and how much an icon shrinks to fit inside a ring.
+const RING: f64 = 9.5;
+const IN_RING: f64 = 0.72;
+/// The radius of the red disc behind a crashed node's cross, and the cross's scale, for an icon of scale 1.
+const CRASH_RADIUS: f64 = 10.5;
+const CRASH_SCALE: f64 = 0.8;
+/// On a crowded stage, a timeout is hidden while more than this share of it is left.
 const AMPLE: f64 = 0.55;
 
 /// What a card's drawing depends on, besides the card itself.
@@ -108,16 +116,14 @@ pub struct CardDrawing {
     /// The outline and the fill, which the reader clicks.
     pub ground: Shapes,
     pub contents: Shapes,
-    /// The index and the area of each part that is drawn, relative to the card. The footer comes after the last part.
+    /// The index and the area of each part that is drawn, relative to the card. [`part_of`] looks an index up.
     pub parts: Vec<(usize, Rect)>,
     /// Where the card's log is, if it shows one.
     pub log: Option<LogWindow>,
-    /// Where the tally in the card's body is on the stage, if it has one.
+    /// Where the tally in the card's body or header is on the stage, if it has one.
     pub tally: Option<Rect>,
-    /// The bar of a timeout that has only just started, relative to the card.
-    timeout_track: Option<Rect>,
-    /// Whether a timeout's ring has to leave room for a badge.
-    has_badge_on_rim: bool,
+    /// Where the card's timeout is drawn, if it has one.
+    pub timeout: Option<TimeoutRing>,
     /// Opaque areas outside the body, such as a speech bubble.
     pub attachments: Vec<Rect>,
     /// The room for the node's vector clock, relative to the card. It has no height if the card shows none.
@@ -128,10 +134,7 @@ pub struct CardDrawing {
 
 impl CardDrawing {
     pub fn new(card: &Card, spot: &Spot, detail: Detail, cx: CardContext) -> Self {
-        let tone =
-            if cx.health == Health::Crashed { None } else { cx.fault.map(|_| Tone::Byzantine).or(card.tone) };
-        let is_faded = card.is_bystander && tone.is_none() && cx.health == Health::Up;
-        let tone = if is_faded { "tone-idle bystander" } else { tone_or_grey(tone) };
+        let tone = card_tone(cx.fault.map(|_| Tone::Byzantine).or(card.tone), cx.health);
         let mut out = CardDrawing { body: spot.body, detail, corner: CORNER, tone, ..Self::default() };
         let room = spot.room.moved(spot.body.at * -1.0);
         match card.form {
@@ -161,17 +164,19 @@ impl CardDrawing {
     }
 
     /// Draws how much of the card's timeout is left at `time`, in the stage's coordinates. A crowded stage shows only
-    /// the bars that are running out.
+    /// the rings that are running out.
     pub fn draw_timeout(&self, out: &mut Shapes, card: &Card, time: f64, is_crowded: bool) {
-        let Some(timeout) = card.timeout.filter(|_| card.form == CardForm::Box) else { return };
+        let Some((timeout, ring)) = card.timeout.zip(self.timeout) else { return };
         let left = ((timeout.due as f64 - time) / timeout.whole.max(1) as f64).clamp(0.0, 1.0);
-        if self.detail == Detail::Outline {
-            let ring = outline::timeout_ring(self.body.middle(), left, self.has_badge_on_rim);
-            out.path(ring, ("countdown", self.tone));
-        } else if let Some(track) = self.timeout_track.filter(|_| !is_crowded || left <= AMPLE) {
-            let bar = Rect { width: track.width * left, ..track.moved(self.body.at) };
-            out.rect(bar, TIMEOUT / 2.0, (if left > AMPLE { "solid ample" } else { "solid" }, self.tone));
+        if !is_crowded || left <= AMPLE || self.detail == Detail::Outline {
+            ring.draw(out, self.body.at, left, self.tone);
         }
+    }
+
+    /// Keeps a place for the ring if the card has a timeout, and returns how much an icon in that place has to shrink.
+    fn place_timeout(&mut self, card: &Card, at: Point, radius: f64) -> f64 {
+        self.timeout = card.timeout.map(|_| TimeoutRing::new(at, radius));
+        if self.timeout.is_some() { IN_RING } else { 1.0 }
     }
 
     /// Fills the whole body in one style, and outlines it.
@@ -198,26 +203,21 @@ impl CardDrawing {
 
     /// Draws the icon only if it is news, such as a crown or a crash. Returns whether it is.
     fn badge(&mut self, card: &Card, at: Point, cx: CardContext) -> bool {
-        let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
-        (is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some())
-            && self.icon(card, at, BADGE_SCALE, cx)
+        let is_news = is_icon_news(card, cx);
+        if is_news {
+            self.icon(card, at, BADGE_SCALE, cx);
+        }
+        is_news
     }
 
-    /// Draws the symbol of the node's state, or else of its kind. Returns whether there is one.
-    fn icon(&mut self, card: &Card, at: Point, scale: f64, cx: CardContext) -> bool {
-        let icon = match cx.health {
-            Health::Crashed => Some((icons::CROSS, false)),
-            Health::Up if cx.stall.is_some() => Some((icons::STALLED_DISK, false)),
-            Health::Paused => Some((icons::PAUSE, false)),
-            Health::Up if cx.fault.is_some() => Some((icons::MASK, false)),
-            Health::Up => icons::outline(card.icon),
-        };
-        if let Some((data, is_filled)) = icon {
-            // A grey cross could be taken for the icon of an idle node.
-            let tone = if cx.health == Health::Crashed { "tone-bad" } else { "" };
-            self.contents.icon(data, at, scale, (if is_filled { "sign" } else { "sign stroked" }, tone));
+    fn icon(&mut self, card: &Card, at: Point, scale: f64, cx: CardContext) {
+        let Some((data, is_filled)) = symbol(card, cx) else { return };
+        if cx.health == Health::Crashed {
+            self.contents.circle(at, CRASH_RADIUS * scale, ("sign", "tone-bad"));
+            self.contents.icon(data, at, CRASH_SCALE * scale, ("sign reversed", ""));
+        } else {
+            self.contents.icon(data, at, scale, (if is_filled { "sign" } else { "sign stroked" }, ""));
         }
-        icon.is_some()
     }
 
     fn boxed(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
@@ -285,7 +285,9 @@ impl CardDrawing {
                 parts::note(&mut self.contents, note, rect, true, cx.time);
             }
             Part::Tally(votes) => {
-                let used = parts::tally(&mut self.contents, votes, rect, true);
+                let tally = Tally::new(votes, rect.width + GAP);
+                let used = Rect::around(rect.middle(), tally.width, rect.height);
+                tally.draw(&mut self.contents, Point::new(used.at.x, used.middle().y), cx.peers, true);
                 self.attachments.push(used.moved(self.body.at));
             }
             Part::Tags { tags, .. } => {
@@ -301,8 +303,6 @@ impl CardDrawing {
         let width = self.body.width;
         let height = self.body.height;
         let style = header_style(card, cx);
-        let inset = if height <= HEADER { CORNER } else { 1.0 };
-        self.timeout_track = Some(Rect::new(inset, HEADER - HAIR, width - 2.0 * inset, TIMEOUT));
         if height <= HEADER {
             self.ground.rect(self.outline(), CORNER, style);
         } else {
@@ -313,19 +313,7 @@ impl CardDrawing {
             self.ground.path(data, style);
         }
         let y = f64::midpoint(HEADER, 1.0);
-        let below_icon = self.contents.0.len();
-        let has_icon = self.icon(card, Point::new(ICON_MIDDLE, y), ICON_SCALE, cx);
-        if let Some(number) = card.hue.filter(|_| !card.is_tinted) {
-            // Without an icon, the title leaves room for only a stripe.
-            let (x, width, height) =
-                if has_icon { (ICON_MIDDLE, SWATCH, SWATCH) } else { (GAP, GAP, SWATCH - GAP) };
-            self.contents.rect(
-                Rect::around(Point::new(x, y), width, height),
-                SMALL_CORNER.min(width / 2.0),
-                ("cell", hue(number)),
-            );
-            self.contents.0.swap(below_icon, below_icon + usize::from(has_icon));
-        }
+        let has_icon = self.header_icon(card, Point::new(ICON_MIDDLE, y), cx);
         let left = if has_icon { AFTER_ICON } else { PADDING_X };
         let right = width - PADDING_X;
         let status = status(card, cx);
@@ -340,9 +328,68 @@ impl CardDrawing {
         let title = cx.condensed_name(&card.title, Font::Bold, room);
         let used =
             self.contents.text_within(&title, room, Point::new(left, y), Align::Start, Font::Bold, ("", ""));
-        let status = Font::SmallBold.last_pieces(&status, right - left - used - GAP - HAIR);
-        self.contents.text(status, Point::new(right, y), Align::End, Font::SmallBold, status_style(card, cx));
+        let rest = Rect::new(left + used + GAP + HAIR, 0.0, right - left - used - GAP - HAIR, HEADER + 1.0);
+        self.header_status(card, &status, rest, cx);
     }
+
+    /// Draws the icon on the node's hue, inside its timeout's ring. Returns whether anything takes the icon's place.
+    fn header_icon(&mut self, card: &Card, at: Point, cx: CardContext) -> bool {
+        let shrink = self.place_timeout(card, at, RING);
+        let has_icon = symbol(card, cx).is_some() || self.timeout.is_some();
+        if let Some(number) = card.hue.filter(|_| !card.is_tinted && cx.health != Health::Crashed) {
+            // Without an icon, the title leaves room for only a stripe.
+            let stripe = Rect::around(Point::new(GAP, at.y), GAP, SWATCH - GAP);
+            let swatch = if has_icon { Rect::around(at, SWATCH, SWATCH) } else { stripe };
+            let corner = if self.timeout.is_some() { SWATCH } else { SMALL_CORNER };
+            self.contents.rect(swatch, corner.min(swatch.width / 2.0), ("cell", hue(number)));
+        }
+        self.icon(card, at, ICON_SCALE * shrink, cx);
+        has_icon
+    }
+
+    /// Writes the status at the right end of `rect`, and draws the header's tally in front of it.
+    fn header_status(&mut self, card: &Card, status: &str, rect: Rect, cx: CardContext) {
+        let votes = match &card.header_tally {
+            Some(Part::Tally(votes)) if self.detail.shows_subject() => Some(votes),
+            _ => None,
+        };
+        let reserved = votes.map_or(0.0, |votes| Tally::least_width(votes) + 2.0 * PADDING_X);
+        let status = Font::SmallBold.last_pieces(status, rect.width - reserved);
+        let end = Point::new(rect.right(), rect.middle().y);
+        let used = self.contents.text(status, end, Align::End, Font::SmallBold, status_style(card, cx));
+        let Some(votes) = votes else { return };
+        let tally = Tally::new(votes, rect.width - used - 2.0 * PADDING_X);
+        let area = Rect { width: tally.width, ..rect.moved(Point::new(PADDING_X, 0.0)) };
+        tally.draw(&mut self.contents, Point::new(area.at.x, end.y), cx.peers, false);
+        self.parts.push((card.parts.len() + 1, area));
+        self.tally = Some(area.moved(self.body.at));
+    }
+}
+
+/// Returns one of the [`CardDrawing::parts`]. The footer and the header's tally come after those of the body.
+pub fn part_of(card: &Card, nth: usize) -> Option<&Part> {
+    match nth.checked_sub(card.parts.len()) {
+        None => card.parts.get(nth),
+        Some(0) => card.footer.as_ref(),
+        Some(_) => card.header_tally.as_ref(),
+    }
+}
+
+/// Returns the path of the symbol for the node's state, or else for its kind, and whether it is filled.
+fn symbol(card: &Card, cx: CardContext) -> Option<(&'static str, bool)> {
+    match cx.health {
+        Health::Crashed => Some((icons::CROSS, false)),
+        Health::Up if cx.stall.is_some() => Some((icons::STALLED_DISK, false)),
+        Health::Paused => Some((icons::PAUSE, false)),
+        Health::Up if cx.fault.is_some() => Some((icons::MASK, false)),
+        Health::Up => icons::outline(card.icon),
+    }
+}
+
+/// Whether the symbol says more than what kind of node this is.
+fn is_icon_news(card: &Card, cx: CardContext) -> bool {
+    let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
+    is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some()
 }
 
 /// Returns the card's status, with whatever has happened to its node.

@@ -1,7 +1,6 @@
 //! A node in outline: a disc with its role, its name, and its term, one value or a log of letters.
 
-use super::{CardContext, CardDrawing, cell, edge_style, log, name_style, status, status_piece};
-use crate::numbers::px;
+use super::{CardContext, CardDrawing, TimeoutRing, cell, edge_style, log, name_style, status, status_piece};
 use crate::stage::layout::Spot;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR};
@@ -24,9 +23,7 @@ const LETTER_HEIGHT: f64 = 19.0;
 const LETTERS_MAX: usize = 4;
 /// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
 const PORT_INSET: f64 = 6.0;
-/// The share of a turn that a ring leaves free on each side of the top. An arc that ends where it starts isn't drawn.
-const OPENING: f64 = 0.0025;
-/// The same on a disc with a badge.
+/// The share of a turn that a ring leaves free on each side of a badge.
 const BADGE_OPENING: f64 = 0.05;
 
 pub fn spot(middle: Point) -> Spot {
@@ -40,8 +37,9 @@ pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     out.corner = DIAMETER / 2.0;
     out.fill(name_style(card, cx), edge_style(card, cx));
     let rim = middle - Point::new(0.0, DIAMETER / 2.0 - HAIR);
-    out.has_badge_on_rim = out.badge(card, rim, cx);
-    if out.has_badge_on_rim {
+    out.place_timeout(card, middle, RING);
+    if out.badge(card, rim, cx) {
+        out.timeout = out.timeout.map(|ring| TimeoutRing { opening: BADGE_OPENING, ..ring });
         out.ground.circle(rim, BADGE_RADIUS, ("body", ""));
         out.ground.circle(rim, BADGE_RADIUS, edge_style(card, cx));
     }
@@ -187,15 +185,4 @@ fn row_fact(row: &Row, is_alone: bool) -> Option<String> {
     // A long name, such as `recorded in banks`, limits what its number means.
     let is_number = row.tone.is_none() && fits(&row.name) && value.bytes().any(|byte| byte.is_ascii_digit());
     (is_alone && (row.is_large || row.value.is_empty() || is_number)).then_some(value)
-}
-
-/// Returns the path of a ring around a disc, which runs clockwise from the top for the share that is `left`.
-pub fn timeout_ring(middle: Point, left: f64, has_badge: bool) -> String {
-    let opening = if has_badge { BADGE_OPENING } else { OPENING };
-    let turn = left * (1.0 - 2.0 * opening);
-    let start = middle + Point::clockwise(opening) * RING;
-    let end = middle + Point::clockwise(opening + turn) * RING;
-    let radius = px(RING);
-    let is_long = u8::from(2.0 * turn > 1.0);
-    format!("M{} {}A{radius} {radius} 0 {is_long} 1 {} {}", px(start.x), px(start.y), px(end.x), px(end.y))
 }

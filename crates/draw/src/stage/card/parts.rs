@@ -1,14 +1,14 @@
 //! Draws the parts of a card's body. The textual ones are here.
 
 use super::size::{LOCK_SCALE, LOCK_WIDTH, PART_GAP, ROW, TAG_LINE};
-use super::{CardContext, CardDrawing, cells, log, meters};
+use super::{CardContext, CardDrawing, Tally, cells, log, meters};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, Style, ink, tone_or_grey};
 use crate::stage::primitives::text::{CONDENSED, Font, is_whole};
-use netsplit_sim::{Note, Part, Row, STOPWATCH, Tone, Votes};
-use netsplit_text::{marked, t};
+use netsplit_sim::{Note, Part, Row, STOPWATCH};
+use netsplit_text::{marked, t, tn};
 
 /// The least room for the name of a row, in px, so that the cells of short rows line up.
 const NAME_WIDTH: f64 = 40.0;
@@ -59,7 +59,11 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
             out.text(&name, middle, Align::Middle, Font::SmallBold, ("reversed", ""));
         }
         Part::Tags { tags, .. } => drop(flow_tags(out, tags, rect, false, cx)),
-        Part::Tally(votes) => card.tally = Some(tally(out, votes, rect, false).moved(card.body.at)),
+        Part::Tally(votes) => {
+            let tally = Tally::new(votes, rect.width + GAP);
+            tally.draw(out, Point::new(rect.at.x, rect.middle().y), cx.peers, false);
+            card.tally = Some(Rect { width: tally.width, ..rect }.moved(card.body.at));
+        }
         Part::Gauge(gauge) => meters::gauge(out, gauge, rect, cx.time),
         Part::ClockFace(dial) => super::clock_face::draw(out, dial.as_ref(), rect, cx.time),
         Part::Pieces(pieces) => meters::pieces(out, pieces, rect),
@@ -173,10 +177,21 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
             .max(NAME_WIDTH)
             + SPACER;
     }
-    if right - left >= cells::CELL_HEIGHT {
-        let height = rect.height.min(cells::CELL_HEIGHT);
-        cells::flow(out, &row.cells, Rect::new(left, y - height / 2.0, right - left, height));
+    let height = rect.height.min(cells::CELL_HEIGHT);
+    row_cells(out, row, Rect::new(left, y - height / 2.0, right - left, height));
+}
+
+/// Draws the cells between a row's name and its value. Beside a total, some of its terms would be taken for all, so
+/// they are only counted unless they all fit.
+fn row_cells(out: &mut Shapes, row: &Row, rect: Rect) {
+    let count = row.cells.len() as u64;
+    if count < 2 || row.value.is_empty() || cells::line_width(&row.cells) <= rect.width + cells::ROUNDING {
+        return cells::flow(out, &row.cells, rect);
     }
+    let items = tn!(count, "{n} item", "{n} items");
+    let text = if Font::Small.width(&items) * CONDENSED <= rect.width { items } else { format!("{count}×") };
+    let at = Point::new(rect.at.x, rect.middle().y);
+    out.text_within(&text, rect.width + SPACER, at, Align::Start, Font::Small, ("muted", ""));
 }
 
 /// Returns a note's text at `time`, with its stopwatch filled in.
@@ -214,20 +229,6 @@ pub fn note(out: &mut Shapes, note: &Note, rect: Rect, has_halo: bool, time: f64
         (None, true) => "muted halo",
     };
     out.lines_within(&lines, rect.width, rect.middle(), font, (kind, ink(note.tone, "").1));
-}
-
-/// Writes a tally on the left of `rect`, or in its middle, in colour once it is decided. Returns the area that it covers.
-pub fn tally(out: &mut Shapes, votes: &Votes, rect: Rect, is_centred: bool) -> Rect {
-    let tone = votes.outcome().map(|is_won| if is_won { Tone::Good } else { Tone::Bad });
-    // A lesson takes away a label whose terms it hasn't introduced yet.
-    let numbers = t!("{yes} of {voters}", yes = votes.yes, voters = votes.voters);
-    let text = if votes.label.is_empty() { numbers } else { votes.label.clone() };
-    let font = if tone.is_some() { Font::SmallBold } else { Font::Small };
-    let width = (font.width(&text) + 1.0).min(rect.width + GAP);
-    let used =
-        if is_centred { Rect::around(rect.middle(), width, rect.height) } else { Rect { width, ..rect } };
-    note(out, &Note { tone, ..Note::new(text) }, used, is_centred, 0.0);
-    used
 }
 
 /// Draws tags in lines, as many as fit in `rect`, and counts the rest. Returns their outlines.

@@ -20,11 +20,14 @@ const COMPANION: Point = Point::new(14.0, -3.0);
 const COMPANION_SCALE: f64 = 0.82;
 /// Where the sign of a crash or a fault is, from the middle of the figure.
 const SIGN: Point = Point::new(19.0, -11.0);
+/// The radius of a timeout's ring, which is opposite that sign.
+const RING: f64 = 6.0;
 
 /// Draws a person. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
     let middle = Point::new(out.outline().middle().x, FIGURE_MIDDLE);
     figure(out, card, middle, 1.0);
+    out.place_timeout(card, middle + Point::new(-SIGN.x, SIGN.y), RING);
     if cx.health != Health::Up || cx.fault.is_some() {
         out.icon(card, middle + SIGN, ICON_SCALE, cx);
     }

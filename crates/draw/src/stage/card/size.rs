@@ -38,6 +38,8 @@ const SPECK: f64 = 11.0;
 pub const ROW: f64 = 22.0;
 /// The height of a log or a large row.
 pub const TALL_ROW: f64 = 34.0;
+/// The height that its indices add to a log. They also reach into the padding above it.
+pub const LOG_NUMBERS: f64 = 11.0;
 /// The distance from one line of tags to the next.
 pub const TAG_LINE: f64 = 21.0;
 /// The height of a line in a table.
@@ -53,6 +55,7 @@ pub const LOCK_SCALE: f64 = 0.85;
 /// Returns the height of a part, in px.
 fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
+        Part::Log(log) if log.is_numbered => TALL_ROW + LOG_NUMBERS,
         Part::Log(_) => TALL_ROW,
         Part::Table(table) => (table.lines.len() + 1) as f64 * TABLE_LINE,
         Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + GAP) - HAIR,
@@ -62,6 +65,7 @@ fn part_height(part: &Part, card: &Card) -> f64 {
         Part::Row(_) | Part::Tally(_) => ROW,
         Part::Value(..) => VALUE,
         Part::Note(note) if note.has_two_lines => LONG_NOTE,
+        Part::Note(note) if note.has_tally_height => ROW,
         Part::Note(_) | Part::Gauge(_) => NOTE,
         Part::Pieces(_) | Part::Divider(_) => STRIP,
         Part::ClockFace(_) => CLOCK_FACE,

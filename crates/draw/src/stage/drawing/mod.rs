@@ -236,7 +236,7 @@ fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen) {
-        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, layout, stage.cuts));
+        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, &picture.cards, layout, stage.cuts));
         // The bands would hide the rings' labels.
         groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));

@@ -1,10 +1,10 @@
 //! Explains a card, and the marks around its parts: the icon, the timer, the speech bubble and the queue.
 
-use super::marks::{CARD, Mark, TEXT, TIMER, part_of};
+use super::marks::{CARD, Mark, TEXT, TIMER};
 use super::parts;
 use super::words::{Context, Words, titled};
 use crate::describe;
-use crate::stage::card::duration;
+use crate::stage::card::{duration, part_of};
 use netsplit_sim::{Card, CardForm, CardId, Health, Icon, NodeFrame, Part};
 use netsplit_text::{capital, t, tn, tr};
 
@@ -127,8 +127,12 @@ fn timer(card: &Card, node: &str, cx: &Context) -> Option<Words> {
     let name = tr(timer.name);
     let left = duration(timer.due as f64 - cx.stage.moment.time_us);
     let whole = duration(timer.whole as f64);
-    let sentence =
-        t!("This timer of {node} shrinks as it runs out, and has {left} of {whole} left.", node, left, whole);
+    let sentence = t!(
+        "The ring shrinks as the timer of {node} runs out. It has {left} of {whole} left.",
+        node,
+        left,
+        whole
+    );
     Some(Words::new(capital(name), sentence).defining(name, cx))
 }
 

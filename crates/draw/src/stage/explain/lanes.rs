@@ -54,6 +54,10 @@ pub fn history(mark: &Mark, cx: &Context) -> Option<Words> {
 pub fn sequence(mark: &Mark, cx: &Context) -> Option<Words> {
     let arrow = |sentence: &str| Words::new(message_title(mark, cx), sentence);
     Some(match mark.family() {
+        _ if mark.attribute("data-tally").is_some() => Words::new(
+            t!("Votes"),
+            t!("This node counts the matching votes that it has, and moves on once it has enough."),
+        ),
         "lifeline" => lifeline(mark, cx),
         "transfer" if mark.has("ignored") => arrow(t!("This message arrived, but its receiver ignores it.")),
         "transfer" => arrow(t!("This arrow shows how far a message has travelled.")),

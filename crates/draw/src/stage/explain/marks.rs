@@ -1,8 +1,8 @@
 //! Reads a drawing back as a flat list of marks, in the stage's coordinates and from back to front.
 
-use crate::stage::card::CardDrawing;
+use crate::stage::card::{CardDrawing, part_of};
 use crate::stage::drawing::{Drawing, Stage};
-use crate::stage::primitives::geometry::{Point, Rect, cheapest, distance_to_segment};
+use crate::stage::primitives::geometry::{Point, Rect, distance_to_segment};
 use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, MARK, SPACE};
 use crate::stage::primitives::shape::{Shape, Style};
@@ -79,7 +79,7 @@ pub struct Mark<'a> {
     pub line: Vec<[Point; 2]>,
     /// The lines of text that the mark consists of, or that stand on it.
     pub texts: Vec<&'a str>,
-    /// The index of the card's part that the mark is in. The footer comes after the last part.
+    /// The index of the card's part that the mark is in, for [`part_of`].
     pub part: Option<usize>,
     /// The attributes of the innermost group that has any.
     pub attributes: &'a Attributes,
@@ -161,21 +161,11 @@ pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
         let close_up = drawing.close_up.as_ref().filter(|_| attention.node.map(CardId::from) == Some(id));
         if let Some(drawn) = close_up.or(drawn.as_ref()) {
             out.extend(of_card(id, card, drawn));
+            let ring = drawn.timeout.map(|ring| ring.handle().moved(drawn.body.at));
+            out.extend(ring.map(|area| Mark::new(Layer::Card(id), TIMER, area)));
         }
     }
     network.read(&mut out, &cuts.marks.0);
-    let mut timers = Vec::new();
-    network.read(&mut timers, &drawing.timeouts.0);
-    for timer in timers {
-        let [start, _] = timer.ends();
-        let Some((id, spot)) = cheapest(layout.shown(), |(_, spot)| Some(spot.body.distance_to(start)))
-        else {
-            continue;
-        };
-        // An arc isn't read back, so a timer's ring is the top of its disc.
-        let top = Rect { height: SPACE, ..spot.body.inflated(GAP) };
-        out.push(Mark::new(Layer::Card(id), TIMER, if timer.kind == "countdown" { top } else { timer.area }));
-    }
     let is_token =
         |shape: &Shape| matches!(shape, Shape::Group(own, _) if attribute(own, "data-message").is_some());
     for callout in drawing.messages.0.iter().filter(|shape| !is_token(shape)) {
@@ -237,10 +227,6 @@ fn of_card<'a>(id: CardId, card: &Card, drawn: &'a CardDrawing) -> Vec<Mark<'a>>
         }
     }
     out
-}
-
-pub fn part_of(card: &Card, nth: usize) -> Option<&Part> {
-    card.parts.get(nth).or(card.footer.as_ref())
 }
 
 /// Returns whether a part's own explanation covers one of its shapes.

@@ -80,6 +80,10 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
             Words::quoting(&cell_title(cell), sentence, cx)
         }
         "slot" => Words::new(t!("Empty slot"), t!("{node} has no entry at this position.", node)),
+        TEXT if mark.attribute("data-indices").is_some() => Words::new(
+            t!("Index {index}", index = mark.label()),
+            t!("An index is a position in the log. Entries at the same index line up on all cards."),
+        ),
         TEXT => Words::new(
             t!("Earlier entries"),
             t!("{node} has earlier entries than its card has room to show.", node),

@@ -20,6 +20,7 @@ pub fn outline(icon: Icon) -> Option<(&'static str, bool)> {
         Icon::Star => return Some(("M0 -7.5L2.3 -2.3L7.5 0L2.3 2.3L0 7.5L-2.3 2.3L-7.5 0L-2.3 -2.3Z", true)),
         Icon::Server => "M-6 -6H6V-1H-6ZM-6 1.5H6V6.5H-6ZM-3.5 -3.5h.5M-3.5 4h.5",
         Icon::Database => "M-5.5 -4a5.5 2.5 0 1 0 11 0a5.5 2.5 0 1 0 -11 0V4a5.5 2.5 0 0 0 11 0V-4",
+        Icon::Person => "M-3.3 -3.5a3.3 3.3 0 1 0 6.6 0a3.3 3.3 0 1 0 -6.6 0M-6 7a6 5.5 0 0 1 12 0Z",
         Icon::Laptop => "M-5.5 -5H5.5V2.5H-5.5ZM-7.5 5.5H7.5",
         Icon::Phone => "M-4 -7H4V7H-4ZM-.5 4.5h1",
         Icon::Cross => CROSS,

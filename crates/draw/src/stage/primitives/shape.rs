@@ -8,7 +8,7 @@ use super::text::{CONDENSED, Font};
 use crate::class::class;
 use crate::markup::Element;
 use crate::numbers::{number, px, translate};
-use netsplit_sim::Tone;
+use netsplit_sim::{Health, Tone};
 
 /// How much wider than its room text can be and still count as fitting, in px.
 const ROUNDING: f64 = 0.1;
@@ -264,6 +264,11 @@ pub fn tone_class(tone: Tone) -> &'static str {
 
 pub fn tone_or_grey(tone: Option<Tone>) -> &'static str {
     tone.map_or("tone-idle", tone_class)
+}
+
+/// Returns the CSS class of a card's colour. Grey means that its node is down, so a card without a tone is plain.
+pub fn card_tone(tone: Option<Tone>, health: Health) -> &'static str {
+    if health == Health::Crashed { "tone-idle" } else { tone.map_or("tone-plain", tone_class) }
 }
 
 /// Returns the style of text in a tone, or else in the colour that `plain` names.

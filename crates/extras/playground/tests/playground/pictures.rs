@@ -24,7 +24,8 @@ fn a_look_fills_its_card() {
     let cells: Vec<_> = log.cells.iter().map(|cell| (cell.text.as_str(), cell.state)).collect();
     assert_eq!(cells, [("x=1", CellState::Solid), ("x=2", CellState::Pending)]);
     assert_eq!(a.parts[1], Part::Row(Row::new("entries", "2")));
-    let votes = Votes { yes: 2, no: 1, voters: 5, needed: 3, label: "votes: 2, needs 3".to_owned() };
+    let votes = Votes::new("votes: 2".to_owned(), 2, 1, 5, 3);
+    assert_eq!(votes.label, "votes: 2, needs 3");
     assert_eq!(a.footer, Some(Part::Tally(votes)));
     assert_eq!((b.icon, b.status.as_str(), b.timeout.is_some()), (Icon::Database, "in sync", true));
     assert_eq!(d.queue.as_ref().map(|queue| queue.arrivals.len()), Some(2));

@@ -218,9 +218,14 @@ impl Member {
     }
 }
 
-/// Returns how many members a primary knows to have its entry at `index`, including itself. A position from
+/// Returns the other members that the primary of `term` knows to have its entry at `index`. A position from
 /// another term doesn't count, because it might be on another branch.
+pub fn holders(peers: &SortedMap<NodeId, Peer>, index: u64, term: u64) -> impl Iterator<Item = NodeId> {
+    let has_entry = move |position: OpTime| position.term == term && position.index >= index;
+    peers.iter().filter(move |(_, peer)| has_entry(peer.position)).map(|(member, _)| *member)
+}
+
+/// Counts the [`holders`] and the primary itself.
 pub fn copies(peers: &SortedMap<NodeId, Peer>, index: u64, cx: &Context) -> u64 {
-    let has_entry = |position: OpTime| position.term == cx.disk.term && position.index >= index;
-    1 + peers.iter().filter(|(_, peer)| has_entry(peer.position)).count() as u64
+    1 + holders(peers, index, cx.disk.term).count() as u64
 }

@@ -18,6 +18,12 @@ pub struct WaitingReply {
     read: Option<Response>,
 }
 
+impl WaitingReply {
+    pub fn is_write(&self) -> bool {
+        self.read.is_none()
+    }
+}
+
 impl Member {
     pub fn reply(origin: RequestId, answer: Answer, cx: &mut Context) {
         cx.send(origin.client, Message::ClientReply { origin, answer });

@@ -273,7 +273,7 @@ impl Leader {
     }
 
     /// Returns a replica's last known log end offset.
-    fn end_of(&self, broker: NodeId) -> u64 {
+    pub(super) fn end_of(&self, broker: NodeId) -> u64 {
         self.replicas.get(broker.index()).and_then(|replica| replica.log_end_offset).unwrap_or(0)
     }
 

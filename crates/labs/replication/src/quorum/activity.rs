@@ -3,6 +3,7 @@
 use super::cassandra::OpKind;
 use super::coordinator::RequestKind;
 use super::{Config, Quorum};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{NodeId, NodeState, Operation, SortedMap};
 use std::rc::Rc;
 
@@ -13,6 +14,8 @@ pub struct Progress {
     pub is_write: bool,
     /// The replies that counted towards the quorum, up to the moment when the coordinator answered.
     pub replies: u64,
+    /// The replicas that sent them, except perhaps the last.
+    pub senders: Tally,
     /// R or W when the request began.
     pub needed: u64,
     /// N when the request began.
@@ -65,7 +68,8 @@ impl Activity {
             // The read that comes before a write doesn't count towards W.
             let is_same_kind = progress.is_write == matches!(open.work, RequestKind::Write(_));
             if is_same_kind && !progress.is_answered && client.outstanding_for(open.origin).is_some() {
-                progress.replies = open.counted(node, config).count();
+                progress.senders = open.counted(node, config);
+                progress.replies = progress.senders.count();
                 if config.has_local_quorums() {
                     progress.needed = open.requirement(node, config).size;
                 }

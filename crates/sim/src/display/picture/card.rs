@@ -32,15 +32,14 @@ pub struct Card {
     /// The text on the right of the header, such as `leader · term 2`. If it is too long, the pieces before
     /// each ` · ` are dropped.
     pub status: String,
-    /// The card's colour. `None` is grey, for a node that takes no part at the moment.
+    /// The card's colour. `None` is a plain white card, for a node that takes no part at the moment. Only a crashed
+    /// node is grey.
     pub tone: Option<Tone>,
     /// The colour that stands for this node elsewhere in the picture, as in [`Cell::hue`](super::Cell::hue). It
     /// is shown behind the icon.
     pub hue: Option<u64>,
     /// Whether the hue colours the whole header and the outline instead.
     pub is_tinted: bool,
-    /// Whether a grey card is also faded, so that it doesn't draw the eye from the action elsewhere.
-    pub is_bystander: bool,
     /// Whether the node takes no part in the run, like a service that nobody calls. Leave its card out of the
     /// arrangements too. The diagram, the vector clocks and the tables then skip the node.
     pub is_offstage: bool,
@@ -49,7 +48,7 @@ pub struct Card {
     /// The preferred width in px, with text at its smallest. The stage can take off 15% or add 30%. A phone's
     /// stage is 374 px wide.
     pub width: u16,
-    /// A timeout that matters, shown as a bar under the header.
+    /// A timeout that decides what happens next, shown as a ring that runs out.
     pub timeout: Option<Countdown>,
     /// The requests that wait in front of the card.
     pub queue: Option<Queue>,
@@ -67,6 +66,8 @@ pub struct Card {
     pub list_length: u16,
     /// A note or a tally that hangs below the card. An empty note keeps the room without showing it.
     pub footer: Option<Part>,
+    /// A tally between the title and the status of a wide card. It takes no room, so it can come and go.
+    pub header_tally: Option<Part>,
     /// How many entries of the simulator's vector clock the card has room for. The stage sets this, not the lab.
     pub clock_entries: u8,
     /// How much wider the card would like to be for the words that an example has given, in px. The stage sets this.
@@ -125,8 +126,12 @@ pub enum CardForm {
 pub enum Icon {
     #[default]
     None,
+    /// For any server or replica.
     Server,
+    /// Only for the database behind other servers.
     Database,
+    /// For a client that is drawn as a box.
+    Person,
     Laptop,
     Phone,
     Cross,

@@ -112,6 +112,12 @@ impl<'a, P: ProtocolView> PictureContext<'a, P> {
         Some(Countdown { name: P::timer_name(timer), ..self.engine.countdown(node, slot)? })
     }
 
+    /// Returns the countdown of the timer that fires first, among those of a node that `matters` accepts.
+    pub fn first_countdown(&self, node: NodeId, matters: impl Fn(&P::Timer) -> bool) -> Option<Countdown> {
+        let timers = self.timers[node.index()].iter().filter(|timer| matters(timer));
+        timers.filter_map(|timer| self.countdown(node, *timer)).min_by_key(|countdown| countdown.due)
+    }
+
     /// Converts a reading of a node's own clock to simulated time. Both are in µs.
     pub fn true_time(&self, node: NodeId, local: Micros) -> Micros {
         self.engine.true_time(node, local)

@@ -1,6 +1,6 @@
 //! The parts that make up the body of a card.
 
-use crate::{ClockDial, Micros, Tone};
+use crate::{ClockDial, Micros, NodeId, NodeSet, Tone};
 use netsplit_text::t;
 
 /// One line or block in a card. Its height depends only on its kind and on any `lines` that it asks for.
@@ -64,11 +64,22 @@ pub struct Log {
     /// The latest cells, oldest first, each with its index. [`Log::TAIL`] of them are enough.
     pub cells: Vec<Cell>,
     pub marks: Vec<LogMark>,
+    /// Whether each cell has its index above it. Set this if the lab's sentences cite indices.
+    pub is_numbered: bool,
 }
 
 impl Log {
     /// The most cells that a card ever shows.
     pub const TAIL: u64 = 14;
+
+    /// Creates a log without marks or numbers.
+    pub fn new(cells: Vec<Cell>) -> Self {
+        Log { cells, ..Log::default() }
+    }
+
+    pub fn numbered(cells: Vec<Cell>) -> Self {
+        Log { is_numbered: true, ..Log::new(cells) }
+    }
 }
 
 /// A line between two cells, such as the commit index.
@@ -158,6 +169,8 @@ pub struct Note {
     pub until: Option<Micros>,
     /// Whether the note has room for a second line.
     pub has_two_lines: bool,
+    /// Whether the note is as high as a tally, so that one can replace the other.
+    pub has_tally_height: bool,
 }
 
 impl Note {
@@ -168,27 +181,49 @@ impl Note {
     pub fn toned(text: impl Into<String>, tone: Tone) -> Self {
         Note { tone: Some(tone), ..Note::new(text) }
     }
+
+    /// Returns the note as a part that takes turns with a tally.
+    pub fn in_place_of_tally(self) -> Part {
+        Part::Note(Note { has_tally_height: true, ..self })
+    }
 }
 
-/// The replies that a node has counted, and how many it needs.
+/// The replies that a node has counted, and how many it needs. The stage draws one dot for each that is needed.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Votes {
     pub yes: u64,
     pub no: u64,
     pub voters: u64,
     pub needed: u64,
+    /// The nodes that have said yes, as far as they are known. Their names fill the dots.
+    pub senders: NodeSet,
     /// The count in words, such as `2 votes, needs 3`. Without it, the stage shows `2 of 5`.
     pub label: String,
+    /// Fewer words for a narrow card, such as `2 votes`. If this is empty, the label is shortened instead.
+    pub short_label: String,
 }
 
 impl Votes {
     /// Creates a tally from words such as `2 votes`. While it is undecided, it also says how many are needed.
     pub fn new(count: String, yes: u64, no: u64, voters: u64, needed: u64) -> Self {
-        let mut votes = Votes { yes, no, voters, needed, label: count };
+        let mut votes = Votes { yes, no, voters, needed, label: count.clone(), ..Votes::default() };
         if votes.outcome().is_none() {
-            votes.label = t!("{count}, needs {needed}", count = votes.label, needed);
+            votes.label = t!("{count}, needs {needed}", count, needed);
+            votes.short_label = count;
         }
         votes
+    }
+
+    /// Creates the tally of a node that has heard yes from the `senders`, and no from none. `words` is given their number.
+    pub fn from_senders(
+        senders: impl IntoIterator<Item = NodeId>,
+        voters: u64,
+        needed: u64,
+        words: impl FnOnce(u64) -> String,
+    ) -> Self {
+        let senders: NodeSet = senders.into_iter().collect();
+        let yes = senders.len() as u64;
+        Votes { senders, ..Votes::new(words(yes), yes, 0, voters, needed) }
     }
 
     /// Returns `Some(true)` once there are enough votes, and `Some(false)` once there can't be.

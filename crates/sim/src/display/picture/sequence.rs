@@ -41,9 +41,7 @@ pub struct Inbox {
     /// The words below the band. Neighbouring bands with the same words share them.
     pub caption: String,
     /// The node's count, shown where the arrows end.
-    pub tally: Option<Note>,
-    /// Whether the count is high enough. The tally is then filled.
-    pub is_complete: bool,
+    pub tally: Option<super::Votes>,
     /// Whether the node ignores the marked messages. Their arrows then end in a cross.
     pub ignores_marked: bool,
 }

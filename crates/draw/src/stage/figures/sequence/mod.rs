@@ -17,7 +17,7 @@ use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
 use crate::stage::route::progress::{is_shown, message_dot};
-use netsplit_sim::{DeliveryStatus, Health, LossReason, MessageRecord, NodeId, Note, Tone};
+use netsplit_sim::{Card, DeliveryStatus, Health, LossReason, MessageRecord, NodeId, Note, Tone};
 use netsplit_text::t;
 use steps::{Content, Step};
 
@@ -78,10 +78,10 @@ impl Words<'_> {
 }
 
 /// Draws the diagram, and returns the areas that the words of messages must not cover.
-pub fn draw(out: &mut Shapes, steps: &Steps, layout: &Layout, cuts: &Cuts) -> Vec<Rect> {
+pub fn draw(out: &mut Shapes, steps: &Steps, cards: &[Card], layout: &Layout, cuts: &Cuts) -> Vec<Rect> {
     let mut lines = Shapes::default();
     let mut shapes = Shapes::default();
-    let tally = votes::draw_tally(&mut shapes, steps);
+    let tally = votes::draw_tally(&mut shapes, steps, cards);
     let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
     words.taken.extend(&cuts.buttons);
     if steps.has_bands() {

@@ -9,7 +9,7 @@ use crate::picture::names::Names;
 use crate::picture::parts::{self, NAME_CHARS_MAX};
 use netsplit_sim::{
     CardForm, Inbox, Micros, Note, Operation, OperationBar, Outcome, PhaseBand, Picture, SequenceDiagram,
-    SpanWaterfall, Tone, WaterfallBar, sorted_indices,
+    SpanWaterfall, Tone, Votes, WaterfallBar, sorted_indices,
 };
 use netsplit_text::{msg, t};
 
@@ -130,11 +130,18 @@ pub fn sequence(
         let text = phase.shorthand("text", &["text", "faint", "receiver", "note", "tally", "complete"])?;
         let tally =
             phase.get("tally").present().map(|tally| parts::words(&tally, NAME_CHARS_MAX)).transpose()?;
+        let yes = u64::from(phase.has("complete"));
         let inbox = names.optional(&phase.get("receiver"))?.map(|node| Inbox {
             node,
             caption: phase.get("note").text(NAME_CHARS_MAX),
-            tally,
-            is_complete: phase.has("complete"),
+            // A program gives only words, so one dot stands for the whole count.
+            tally: tally.map(|words| Votes {
+                yes,
+                voters: 1,
+                needed: 1,
+                label: words.text,
+                ..Votes::default()
+            }),
             ignores_marked: false,
         });
         diagram.phases.push(PhaseBand {

@@ -3,12 +3,13 @@
 
 use super::view::last_slot;
 use crate::multi_paxos::server::Role;
-use crate::multi_paxos::{Disk, Kind, Message, MultiPaxos, Server};
+use crate::multi_paxos::{Disk, Kind, Message, MultiPaxos, Server, Timer};
 use netsplit_kit::client;
+use netsplit_kit::quorum::{Tally, majority};
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Figure, Log, NodeId, Part, PayloadContent, Picture, PictureContext,
+    Block, Card, Cell, CellState, Figure, Log, NodeId, Part, PayloadContent, Picture, PictureContext, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, MultiPaxos>;
 
@@ -83,12 +84,35 @@ pub fn picture(world: &World) -> Picture {
 fn server_card(world: &World, node: NodeId) -> Card {
     let first_unknown = world.node(node).disk.first_unknown_slot();
     let is_member = server(world, node).is_none_or(|server| server.members.at(first_unknown).contains(node));
-    let card = Card { width: card_width(world), parts: vec![log(world, node)], ..world.card(node) };
+    let is_leader = server(world, node).is_some_and(|server| matches!(server.role, Role::Leader(_)));
+    let card = Card {
+        width: card_width(world),
+        timeout: world.countdown(node, Timer::Patience).filter(|_| !is_leader),
+        header_tally: tally(world, node).map(Part::Tally),
+        parts: vec![log(world, node)],
+        ..world.card(node)
+    };
     if is_member {
         Card { status: status(world, node), ..card }
     } else {
         Card { status: t!("not a member").to_owned(), tone: None, ..card }
     }
+}
+
+/// Counts a would-be leader's promises, or the acceptances of a leader's oldest open proposal.
+fn tally(world: &World, node: NodeId) -> Option<Votes> {
+    let server = server(world, node)?;
+    let Role::Leader(leader) = &server.role else { return None };
+    let count = |slot: u64, senders: Tally, words: fn(u64) -> String| {
+        let members = server.members.at(slot);
+        Votes::from_senders(senders.among(members).iter(), members.count(), majority(members.count()), words)
+    };
+    if !leader.leads {
+        let slot = world.node(node).disk.first_unknown_slot();
+        return Some(count(slot, leader.promises, |yes| tn!(yes, "{n} promise", "{n} promises")));
+    }
+    let (slot, proposal) = leader.proposals.iter().next()?;
+    Some(count(*slot, proposal.accepted, |count| t!("{count} accepted", count)))
 }
 
 fn log(world: &World, node: NodeId) -> Part {
@@ -112,7 +136,7 @@ fn log(world: &World, node: NodeId) -> Part {
         }
         cells.push(cell);
     }
-    Part::Log(Log { cells, marks: Vec::new() })
+    Part::Log(Log::new(cells))
 }
 
 fn status(world: &World, node: NodeId) -> String {

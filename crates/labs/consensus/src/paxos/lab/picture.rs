@@ -2,6 +2,7 @@
 //! acceptors and back.
 
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Axis, Block, Card, CardForm, Cell, CellState, Figure, Group, Icon, NodeId, Note, Part, Payload,
     PayloadContent, Picture, PictureContext, Row, Spacing, Tone, Votes,
@@ -82,10 +83,10 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let (proposal, progress) = match step {
         Step::Waits | Step::GivesWay => (None, blank()),
         Step::Prepares { promises, highest, .. } => {
-            (highest.as_ref(), tally(world, promises.count(), |yes| tn!(yes, "{n} promise", "{n} promises")))
+            (highest.as_ref(), tally(world, *promises, |yes| tn!(yes, "{n} promise", "{n} promises")))
         }
         Step::Proposes { proposal, accepted } => {
-            (Some(proposal), tally(world, accepted.count(), |count| t!("{count} accepted", count)))
+            (Some(proposal), tally(world, *accepted, |count| t!("{count} accepted", count)))
         }
         Step::Done(proposal) => (Some(proposal), blank()),
     };
@@ -114,9 +115,9 @@ fn blank() -> Part {
     Part::Row(Row::default())
 }
 
-fn tally(world: &World, yes: u64, words: fn(u64) -> String) -> Part {
+fn tally(world: &World, senders: Tally, words: fn(u64) -> String) -> Part {
     let needed = world.config.quorum_size();
-    Part::Tally(Votes::new(words(yes), yes, 0, world.config.acceptors, needed))
+    Part::Tally(Votes::from_senders(senders.iter(), world.config.acceptors, needed, words))
 }
 
 fn acceptor_card(world: &World, node: NodeId) -> Card {

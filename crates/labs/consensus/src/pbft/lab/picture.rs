@@ -1,11 +1,12 @@
 //! PBFT's picture, after the paper's Figure 1: a lane for each client and replica, and a band for each phase.
 
-use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Timer};
+use crate::pbft::{Config, Disk, Kind, Message, Pbft, Phase, Signed, Timer};
+use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
     Block, Card, CardForm, Figure, Icon, Inbox, NodeId, Note, Outcome, Part, Payload, PayloadContent,
-    PhaseBand, Picture, PictureContext, SequenceDiagram, Tone,
+    PhaseBand, Picture, PictureContext, SequenceDiagram, Tone, Votes,
 };
-use netsplit_text::{t, tr};
+use netsplit_text::{t, tn, tr};
 
 type World<'a> = PictureContext<'a, Pbft>;
 
@@ -65,11 +66,13 @@ fn count(mut inbox: Inbox, phase: Phase, disk: &Disk, config: &Config) -> Inbox 
     let Some((entry, digest)) = accepted().next_back() else { return inbox };
     let is_committing = config.commit_phase && entry.voters(Phase::Prepare, digest).count() >= config.two_f();
     if is_committing == (phase == Phase::Commit) {
-        let count = entry.voters(phase, digest).count() + u64::from(!is_committing);
+        let primary = (!is_committing).then(|| config.primary(disk.view));
+        let voters = primary.into_iter().fold(entry.voters(phase, digest), Tally::with);
         let all = needed(config, is_committing);
-        inbox.is_complete = count >= all;
-        let tone = if inbox.is_complete { Tone::Good } else { Tone::Follow };
-        inbox.tally = Some(Note::toned(t!("{count} of {all}", count = count.min(all), all), tone));
+        let yes = voters.count();
+        let label = t!("{count} of {all}", count = yes.min(all), all);
+        let senders = voters.iter().collect();
+        inbox.tally = Some(Votes { yes, voters: all, needed: all, senders, label, ..Votes::default() });
     }
     inbox
 }
@@ -92,8 +95,7 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
     let all_to_all = |kind: &'static str, phase: Option<Phase>| {
         let inbox = |node: &NodeId| {
             let caption = t!("only votes to {replica} shown", replica = world.title(*node));
-            let inbox =
-                Inbox { node: *node, caption, tally: None, is_complete: false, ignores_marked: false };
+            let inbox = Inbox { node: *node, caption, tally: None, ignores_marked: false };
             match phase {
                 Some(phase) => count(inbox, phase, world.node(*node).disk, world.config),
                 None => inbox,
@@ -115,10 +117,15 @@ fn phases(world: &World, replicas: &[NodeId]) -> Vec<PhaseBand> {
     ]
 }
 
-/// Neither note can be blank, or the card would shrink and its lane would move.
-fn card(world: &World, node: NodeId, notes: [Note; 2]) -> Card {
-    let parts = notes.map(Part::Note).into();
-    Card { form: CardForm::Box, status: String::new(), width: CARD_WIDTH, parts, ..world.card(node) }
+/// Neither part can be blank, or the card would shrink and its lane would move.
+fn card(world: &World, node: NodeId, parts: [Part; 2]) -> Card {
+    Card {
+        form: CardForm::Box,
+        status: String::new(),
+        width: CARD_WIDTH,
+        parts: parts.into(),
+        ..world.card(node)
+    }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
@@ -126,33 +133,30 @@ fn client_card(world: &World, node: NodeId) -> Card {
         Some(Pbft::Client(client)) => Some(&client.memory),
         _ => None,
     };
-    let note = match world.latest_operation(node) {
-        None => Note::new(t!("no request")),
+    let progress = match world.latest_operation(node) {
+        None => Note::new(t!("no request")).in_place_of_tally(),
         Some(operation) if operation.ended.is_none() => {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
-            let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r).count());
-            let yes = matching.max().unwrap_or(0) as u64;
-            let all = world.config.replies();
-            Note::new(match yes {
-                0 => t!("no reply yet").to_owned(),
-                1 => t!("1 reply, needs {all}", all),
-                _ => t!("{count} of {all} replies", count = yes.min(all), all),
-            })
+            let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r));
+            let most = matching.max_by_key(|alike| alike.clone().count()).into_iter().flatten();
+            let needed = world.config.replies();
+            let words = |yes| tn!(yes, "{n} reply", "{n} replies");
+            Part::Tally(Votes::from_senders(most.map(Signed::author), world.config.replicas(), needed, words))
         }
         Some(_) if memory.is_some_and(|memory| memory.taken_in) => {
-            Note::toned(t!("deceived"), Tone::Byzantine)
+            Note::toned(t!("deceived"), Tone::Byzantine).in_place_of_tally()
         }
         Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
-            Note::toned(t!("has its result"), Tone::Good)
+            Note::toned(t!("has its result"), Tone::Good).in_place_of_tally()
         }
-        Some(_) => Note::toned(t!("no reply"), Tone::Bad),
+        Some(_) => Note::toned(t!("no reply"), Tone::Bad).in_place_of_tally(),
     };
     let asked = world.latest_operation(node).map(|operation| match &operation.value {
         Some(value) => format!("{}←{value}", operation.key),
         None => t!("read {key}", key = operation.key),
     });
-    let notes = [note, Note::new(asked.unwrap_or_else(|| "–".to_owned()))];
-    Card { status: t!("client").to_owned(), ..card(world, node, notes) }
+    let parts = [progress, Part::Note(Note::new(asked.unwrap_or_else(|| "–".to_owned())))];
+    Card { icon: Icon::Person, status: t!("client").to_owned(), ..card(world, node, parts) }
 }
 
 fn replica_card(world: &World, node: NodeId) -> Card {
@@ -185,7 +189,8 @@ fn replica_card(world: &World, node: NodeId) -> Card {
         }
         None => [state, Note::new(role)],
     };
-    let card = Card { timeout: world.countdown(node, Timer::View), ..card(world, node, notes) };
+    let card =
+        Card { timeout: world.countdown(node, Timer::View), ..card(world, node, notes.map(Part::Note)) };
     if is_replaced { Card { icon: Icon::Server, tone: None, ..card } } else { card }
 }
 

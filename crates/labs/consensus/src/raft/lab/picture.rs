@@ -143,7 +143,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         tone: if is_leader || configuration.contains(node) { card.tone } else { None },
         width: 200,
         timeout: if is_leader { None } else { world.countdown(node, Timer::Election) },
-        parts: vec![Part::Log(Log { cells, marks: Vec::new() }), progress],
+        parts: vec![Part::Log(Log::numbered(cells)), progress],
         ..card
     }
 }
@@ -229,7 +229,8 @@ fn tally(all: Tally, votes: Tally, answers: Tally, words: fn(u64) -> String) -> 
     let yes = votes.among(all).count();
     let no = answers.except(votes).among(all).count();
     let voters = all.count();
-    Part::Tally(Votes::new(words(yes), yes, no, voters, majority(voters)))
+    let senders = votes.among(all).iter().collect();
+    Part::Tally(Votes { senders, ..Votes::new(words(yes), yes, no, voters, majority(voters)) })
 }
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> Option<Payload> {

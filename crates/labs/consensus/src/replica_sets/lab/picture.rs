@@ -1,13 +1,14 @@
 //! The picture of a replica set: each member's oplog, and an arrow from its sync source.
 
-use crate::replica_sets::{Kind, Member, Message, OplogEntry, ReplicaSet, Role};
+use crate::replica_sets::replication::holders;
+use crate::replica_sets::{Kind, Member, Message, OplogEntry, ReplicaSet, Role, Timer};
 use netsplit_kit::client;
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
-    Block, Card, Cell, CellState, Group, Icon, Log, Message as _, NodeId, Note, Part, PayloadContent,
-    Picture, PictureContext, Tone,
+    Block, Card, Cell, CellState, Group, Log, Message as _, NodeId, Note, Part, PayloadContent, Picture,
+    PictureContext, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, ReplicaSet>;
 
@@ -66,39 +67,53 @@ fn member_card(world: &World, node: NodeId) -> Card {
         state: if index <= disk.commit_point { CellState::Solid } else { CellState::Pending },
         ..cell(entry, index)
     });
-    let oplog = Part::Log(Log { cells: cells.collect(), marks: Vec::new() });
+    let oplog = Part::Log(Log::numbered(cells.collect()));
     let member = world.node(node).state.and_then(ReplicaSet::as_member);
-    let note = member.map(|member| activity(world, node, member)).unwrap_or_default();
-    let icon = if card.icon == Icon::Server { Icon::Database } else { card.icon };
-    Card { icon, width: 205, parts: vec![oplog, Part::Note(note)], ..card }
+    let activity = member.map_or_else(|| Note::default().in_place_of_tally(), |it| activity(world, node, it));
+    let is_primary = member.is_some_and(Member::is_primary);
+    let timeout = world.countdown(node, Timer::Election).filter(|_| !is_primary);
+    Card { width: 205, timeout, parts: vec![oplog, activity], ..card }
 }
 
-fn activity(world: &World, node: NodeId, member: &Member) -> Note {
+fn activity(world: &World, node: NodeId, member: &Member) -> Part {
     let term = |node| world.node(node).disk.term;
     let priority = world.config.priority(node);
-    match (&member.role, member.sync_source) {
+    let note = match (&member.role, member.sync_source) {
         (Role::Primary { .. }, _) if world.config.members().any(|other| term(other) > term(node)) => {
             Note::toned(t!("thinks it's primary"), Tone::Bad)
+        }
+        (Role::Primary { waiting }, _) if let Some(write) = waiting.iter().find(|reply| reply.is_write()) => {
+            let holders = holders(&member.peers, write.index, term(node)).chain([node]);
+            let words = |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies");
+            let needed = world.config.copies_needed();
+            return Part::Tally(Votes::from_senders(
+                holders,
+                world.config.servers.max(needed),
+                needed,
+                words,
+            ));
         }
         (Role::Primary { .. }, _) if world.config.copies_needed() == world.config.write_majority() => {
             Note::new("w: majority")
         }
         (Role::Primary { .. }, _) => Note::new(format!("w: {}", world.config.copies_needed())),
         (Role::Candidate { is_dry_run, votes }, _) => {
-            let count = votes.count();
-            let needed = majority(world.config.servers);
-            let text = if *is_dry_run {
-                t!("dry run: {count} of {needed} votes", count, needed)
-            } else {
-                t!("election: {count} of {needed} votes", count, needed)
+            let words = |yes| {
+                if *is_dry_run {
+                    tn!(yes, "dry run: {n} vote", "dry run: {n} votes")
+                } else {
+                    tn!(yes, "{n} vote", "{n} votes")
+                }
             };
-            Note::toned(text, Tone::Candidate)
+            let members = world.config.servers;
+            return Part::Tally(Votes::from_senders(votes.iter(), members, majority(members), words));
         }
         (Role::CatchingUp { .. }, _) => Note::toned(t!("catching up"), Tone::Candidate),
         (Role::Secondary, _) if priority != 1 => Note::new(t!("has priority {priority}", priority)),
         (Role::Secondary, Some(source)) => Note::new(t!("pulls from {source}", source = world.title(source))),
         (Role::Secondary, None) => Note::toned(t!("no sync source"), Tone::Candidate),
-    }
+    };
+    note.in_place_of_tally()
 }
 
 pub fn entry_text(entry: &OplogEntry) -> String {

@@ -1,14 +1,16 @@
 //! Zab's picture: the ensemble in one box, and the clients that are connected
 //! to its servers. Every transaction in a history shows its zxid, in a colour for its epoch.
 
-use crate::zab::{Kind, LeaderState, Message, Phase, Server, Step, Transaction, Zab, zxid};
+use crate::zab::{
+    FollowerState, Kind, LeaderState, Message, Phase, Server, Step, Timer, Transaction, Zab, zxid,
+};
 use netsplit_kit::client;
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
     Block, Card, Cell, CellState, Figure, Group, Log, Message as _, NodeId, Note, Part, PayloadContent,
-    Picture, PictureContext, Row, Tone,
+    Picture, PictureContext, Row, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Zab>;
 
@@ -78,7 +80,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         state: if index <= delivered { CellState::Solid } else { CellState::Pending },
         ..cell(transaction, index)
     });
-    let log = Part::Log(Log { cells: cells.collect(), marks: Vec::new() });
+    let log = Part::Log(Log::new(cells.collect()));
     let progress = server.map_or(Part::Row(Row::default()), |server| progress(world, server));
     let card = world.card(node);
     let epoch = world.node(node).disk.current_epoch;
@@ -88,7 +90,9 @@ fn server_card(world: &World, node: NodeId) -> Card {
         Some(Phase::Following { .. }) if epoch > 0 => t!("epoch {epoch} · follower", epoch),
         _ => card.status,
     };
-    Card { width: 205, status, parts: vec![log, progress], ..card }
+    let is_following = server.is_some_and(|server| matches!(server.phase, Phase::Following { .. }));
+    let timeout = world.countdown(node, Timer::Patience).filter(|_| is_following);
+    Card { width: 205, status, timeout, parts: vec![log, progress], ..card }
 }
 
 fn reaches_majority(world: &World, node: NodeId) -> bool {
@@ -135,25 +139,27 @@ fn latest_write(world: &World, server: &Server) -> Option<Row> {
 fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
     let disk = world.node(server.me).disk;
     let last = disk.history.last_index();
-    let backups = leader.backups.iter().map(|(_, backup)| backup);
-    let (count, label) = match leader.step {
-        Step::Lost | Step::Discovery => (backups.filter(|backup| backup.agreed).count(), t!("promised")),
-        Step::Synchronization => (backups.filter(|backup| backup.accepted.is_some()).count(), t!("in sync")),
-        Step::Broadcast if last == 0 => return Part::Row(Row::default()),
+    let count = |has_replied: &dyn Fn(&FollowerState) -> bool, words: fn(u64) -> String| {
+        let senders = leader.backups.iter().filter(|(_, backup)| has_replied(backup)).map(|(node, _)| *node);
+        let servers = world.config.servers;
+        Part::Tally(Votes::from_senders(senders, servers, majority(servers), words))
+    };
+    match leader.step {
+        Step::Lost | Step::Discovery => {
+            count(&|backup| backup.agreed, |yes| tn!(yes, "{n} promise", "{n} promises"))
+        }
+        Step::Synchronization => {
+            count(&|backup| backup.accepted.is_some(), |count| t!("{count} in sync", count))
+        }
+        Step::Broadcast if last == 0 => Part::Row(Row::default()),
         // Old ACKs would suggest a quorum that the leader might no longer have.
         Step::Broadcast if last == server.delivered => {
-            return Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()));
+            Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()))
         }
-        Step::Broadcast => (backups.filter(|backup| backup.accepted >= Some(last)).count(), t!("ACKs")),
-    };
-    let count = count as u64;
-    let needed = majority(world.config.servers);
-    let value = if count < needed {
-        t!("{count} of {needed} needed", count, needed)
-    } else {
-        t!("{count} of {all}: a quorum", count, all = world.config.servers)
-    };
-    Part::Row(Row { tone: (count >= needed).then_some(Tone::Good), ..Row::new(label, value) })
+        Step::Broadcast => {
+            count(&|backup| backup.accepted >= Some(last), |yes| tn!(yes, "{n} ACK", "{n} ACKs"))
+        }
+    }
 }
 
 pub fn payload(message: &Message, from: NodeId, world: &World) -> PayloadContent {

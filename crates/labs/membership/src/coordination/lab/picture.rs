@@ -203,5 +203,5 @@ fn client_card(world: &World, me: NodeId) -> Card {
     let parts = vec![Part::Note(note), Part::Note(session_note)];
     let card = world.card(me);
     let tone = if is_mistaken { Some(Tone::Bad) } else { card.tone };
-    Card { icon: Icon::Laptop, status: String::new(), tone, width: WIDTH, timeout, parts, ..card }
+    Card { icon: Icon::Person, status: String::new(), tone, width: WIDTH, timeout, parts, ..card }
 }

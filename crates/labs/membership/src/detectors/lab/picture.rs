@@ -3,7 +3,7 @@
 
 use super::messages::word;
 use super::plot;
-use crate::detectors::{Member, Message, Opinion, Peer};
+use crate::detectors::{Member, Message, Opinion, Peer, Timer};
 use netsplit_sim::{
     Block, Card, Cell, Figure, NodeId, Note, Part, Payload, PayloadContent, Picture, PictureContext, Row,
     Tone,
@@ -45,7 +45,16 @@ fn card(world: &World, me: NodeId) -> Card {
     } else {
         vec![Part::Note(member.map(|member| summary(world, member)).unwrap_or_default())]
     };
-    Card { status: String::new(), width: 164, subject: Some(0..parts.len()), parts, ..world.card(me) }
+    let decides = |timer: &Timer| !matches!(timer, Timer::Period);
+    let timeout = world.first_countdown(me, decides);
+    Card {
+        status: String::new(),
+        width: 164,
+        timeout,
+        subject: Some(0..parts.len()),
+        parts,
+        ..world.card(me)
+    }
 }
 
 fn opinion(name: String, peer: &Peer) -> Row {

@@ -174,8 +174,7 @@ fn tally(process: &Process, voters: u64, label: &str, words: fn(u64) -> String) 
     if process.phase == Phase::Idle {
         return Part::Row(Row::new(label, "–"));
     }
-    let yes = process.permissions.count();
-    Part::Tally(Votes::new(words(yes), yes, 0, voters, voters))
+    Part::Tally(Votes::from_senders(process.permissions.iter(), voters, voters, words))
 }
 
 /// Returns an empty part of the same height, for a process that has crashed.

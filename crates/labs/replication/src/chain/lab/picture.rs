@@ -65,7 +65,8 @@ fn master_card(world: &World, node: NodeId) -> Card {
         _ => Note::toned(t!("has removed {count} servers", count = removed.len()), Tone::Bad),
     };
     let parts = vec![Part::Note(Note { has_two_lines: true, ..note })];
-    Card { icon: Icon::Eye, status: String::new(), width: 124, parts, ..world.card(node) }
+    let timeout = world.first_countdown(node, |timer| matches!(timer, Timer::Silence(_)));
+    Card { icon: Icon::Eye, status: String::new(), width: 124, timeout, parts, ..world.card(node) }
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
@@ -80,7 +81,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         _ => (String::new(), Note::default()),
     };
     let parts = vec![updates(me.disk).part(), Part::Note(note)];
-    Card { icon: Icon::Database, status, width: 196, parts, ..card }
+    Card { icon: Icon::Server, status, width: 196, parts, ..card }
 }
 
 /// Says what a server does in its place in the chain, or what keeps it from doing that.

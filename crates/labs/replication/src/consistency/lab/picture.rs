@@ -256,7 +256,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let others = Part::Document { stretches: with_commas(pairs), lines: 1 };
     let note = Part::Note(server_note(world, node));
     let parts = if others.is_blank() { vec![first, note, others] } else { vec![first, others, note] };
-    Card { icon: Icon::Database, status: String::new(), width: SERVER_WIDTH, parts, ..world.card(node) }
+    Card { icon: Icon::Server, status: String::new(), width: SERVER_WIDTH, parts, ..world.card(node) }
 }
 
 fn server_note(world: &World, node: NodeId) -> Note {

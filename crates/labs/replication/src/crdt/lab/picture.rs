@@ -76,13 +76,31 @@ fn card(world: &World, device: NodeId) -> Card {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
         ..Row::new(t!("held back"), "")
     });
-    parts.extend(held_back.into_iter().chain(rows(world, node.disk).filter(|_| has_text)).map(Part::Row));
+    let lacking = || {
+        let cells = vec![Cell { state: CellState::Pending, ..edit(unseen_difference(world, device)?) }];
+        Some(Row { cells, ..Row::new(t!("lacks"), "") })
+    };
+    parts.extend(
+        held_back
+            .or_else(lacking)
+            .into_iter()
+            .chain(rows(world, node.disk).filter(|_| has_text))
+            .map(Part::Row),
+    );
     parts.resize(4, Part::Row(Row::default()));
     let (status, tone) = status(world, device);
     let (_, icon) = DEVICES[device.index()];
     let hue = Some(colour(device));
     let width = if world.config.devices == 2 { 226 } else { 166 };
     Card { icon, status, tone: Some(tone), hue, width, parts, ..world.card(device) }
+}
+
+/// Returns an edit that a device lacks, although its note looks the same as that of a device which has the edit.
+fn unseen_difference<'a>(world: &World<'a>, device: NodeId) -> Option<&'a Operation> {
+    let own = world.node(device).disk;
+    let mut alike =
+        world.ids().map(|other| world.node(other).disk).filter(|other| other.note.looks_like(&own.note));
+    alike.find_map(|other| other.log.iter().rev().take(LOOK_BACK).find(|edit| !own.known.contains(edit.dot)))
 }
 
 /// Returns the letters of the text that all devices started from, if there is one.

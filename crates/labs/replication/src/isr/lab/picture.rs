@@ -2,12 +2,12 @@
 //! region that covers the in-sync replicas. Records flow from the producers to the consumers.
 
 use super::bubbles::{consumer_bubble, producer_bubble};
-use crate::isr::{Batch, Broker, Config, Entry, Isr, Kind, Message, Partition, Role, Step};
+use crate::isr::{Batch, Broker, Config, Entry, Isr, Kind, Message, Partition, Role, Step, Timer};
 use netsplit_sim::{
     Block, Card, Cell, CellState, Figure, Group, Icon, Log, LogMark, Message as _, NodeContext, NodeId, Note,
-    Part, PayloadContent, Picture, PictureContext, Tone,
+    Part, PayloadContent, Picture, PictureContext, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 pub type World<'a> = PictureContext<'a, Isr>;
 
@@ -98,7 +98,8 @@ fn controller_card(world: &World, node: NodeId) -> Card {
         None => Note::toned(t!("no leader"), Tone::Bad),
     };
     let parts = vec![Part::Note(note)];
-    Card { icon: Icon::Eye, status: String::new(), width: 124, parts, ..world.card(node) }
+    let timeout = world.first_countdown(node, |timer| matches!(timer, Timer::Session(_)));
+    Card { icon: Icon::Eye, status: String::new(), width: 124, timeout, parts, ..world.card(node) }
 }
 
 fn broker_card(world: &World, node: NodeId) -> Card {
@@ -112,12 +113,29 @@ fn broker_card(world: &World, node: NodeId) -> Card {
     let mark = LogMark { after: disk.high_watermark, label: t!("high watermark").to_owned() };
     let marks = Vec::from_iter((last_leader == Some(node)).then_some(mark));
     Card {
-        icon: if card.icon == Icon::Crown { Icon::Crown } else { Icon::Database },
+        icon: if card.icon == Icon::Crown { Icon::Crown } else { Icon::Server },
         status: status(world, node),
         width: if is_crowded(world.config) { 280 } else { 340 },
-        parts: vec![Part::Log(Log { cells, marks })],
+        parts: vec![Part::Log(Log { marks, ..Log::new(cells) })],
+        header_tally: tally(world, node).map(Part::Tally),
         ..card
     }
+}
+
+/// Counts the in-sync replicas that a leader knows to have its oldest uncommitted record.
+fn tally(world: &World, node: NodeId) -> Option<Votes> {
+    let Some(Isr::Broker(Broker { role: Role::Leader(leader), partition })) = world.node(node).state else {
+        return None;
+    };
+    let disk = world.node(node).disk;
+    if disk.high_watermark >= disk.log_end_offset() || !world.config.wait_for_isr {
+        return None;
+    }
+    let isr = partition.isr.union(leader.asked_isr.unwrap_or_default());
+    let holders = isr.iter().filter(|broker| *broker == node || leader.end_of(*broker) > disk.high_watermark);
+    let needed = isr.count().max(partition.strict_min_isr.unwrap_or(0));
+    let words = |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies");
+    Some(Votes::from_senders(holders, world.config.brokers.max(needed), needed, words))
 }
 
 /// Returns a broker's role, followed by its epoch if it leads, or else by anything unusual.

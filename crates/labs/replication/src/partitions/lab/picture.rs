@@ -8,9 +8,9 @@ use netsplit_kit::reach::is_open;
 use netsplit_kit::store_picture::{bubble, pair, person, request, travelling};
 use netsplit_sim::{
     Block, Bubble, Card, Group, Health, Icon, NodeId, Note, Outcome, Part, Payload, PayloadContent, Picture,
-    PictureContext, Site, Tone,
+    PictureContext, Site, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Register>;
 
@@ -228,8 +228,15 @@ fn server_card(world: &World, node: NodeId) -> Card {
     } else {
         missed.map(|write| t!("has missed {write}", write)).unwrap_or_default()
     };
-    let parts = vec![value, Part::Note(Note::toned(trouble, Tone::Bad))];
-    Card { icon: Icon::Database, status, tone: Some(tone), width: 150, parts, ..world.card(node) }
+    let progress = match round.filter(|_| trouble.is_empty()) {
+        Some(round) => {
+            let words = |yes| tn!(yes, "{n} reply", "{n} replies");
+            Part::Tally(Votes::from_senders(round.replied.iter(), world.config.servers, round.quorum, words))
+        }
+        None => Note::toned(trouble, Tone::Bad).in_place_of_tally(),
+    };
+    let parts = vec![value, progress];
+    Card { icon: Icon::Server, status, tone: Some(tone), width: 150, parts, ..world.card(node) }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {

@@ -3,10 +3,10 @@
 
 use super::view::updates;
 use crate::primary_backup::parameters::Synchrony;
-use crate::primary_backup::{Config, Kind, Message, Primary, PrimaryBackup, Role, Server};
+use crate::primary_backup::{Config, Kind, Message, Primary, PrimaryBackup, Role, Server, Timer};
 use netsplit_kit::{client, updates};
 use netsplit_sim::{
-    Block, Bubble, Card, Icon, NodeId, Note, Outcome, Part, PayloadContent, Picture, PictureContext, Tone,
+    Block, Bubble, Card, NodeId, Note, Outcome, Part, PayloadContent, Picture, PictureContext, Tone, Votes,
 };
 use netsplit_text::{t, tn};
 
@@ -89,18 +89,50 @@ fn server_card(world: &World, node: NodeId) -> Card {
         Some(Role::Backup) => (t!("backup"), disk.committed),
         None => ("", disk.committed),
     };
-    let note = server.map(|server| condition(world, node, server)).unwrap_or_default();
+    let note = || server.map(|server| condition(world, node, server)).unwrap_or_default();
+    let tally = server.and_then(|server| tally(world, node, server));
+    let is_backup = server.is_some_and(|server| matches!(server.role, Role::Backup));
     Card {
-        icon: if card.icon == Icon::Server { Icon::Database } else { card.icon },
+        timeout: world.countdown(node, Timer::Timeout).filter(|_| is_backup),
         // The view only matters once there has been a failover.
         status: if disk.view > 1 { card.status.clone() } else { role.to_owned() },
         width: 210,
-        parts: vec![updates(disk, settled).part(), Part::Note(note)],
+        parts: vec![
+            updates(disk, settled).part(),
+            tally.map_or_else(|| note().in_place_of_tally(), Part::Tally),
+        ],
         ..card
     }
 }
 
-/// Says how a primary replicates, how far a candidate has got, or how far a backup is behind.
+/// Counts the logs that a candidate has collected, or the copies of the oldest write that a primary is waiting for.
+fn tally(world: &World, node: NodeId, server: &Server) -> Option<Votes> {
+    let config = world.config;
+    match &server.role {
+        Role::Candidate(candidate) => {
+            let words = |yes| tn!(yes, "{n} log", "{n} logs");
+            Some(Votes::from_senders(
+                candidate.heard.iter(),
+                config.servers,
+                config.take_over_quorum(),
+                words,
+            ))
+        }
+        Role::Primary(primary) => {
+            let is_waiting = primary.acknowledged < world.node(node).disk.log.last_index();
+            let backups = primary.copied.iter().filter(|(_, index)| **index > primary.acknowledged);
+            let holders = backups.map(|(backup, _)| *backup).chain([node]);
+            let words = |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies");
+            // The note has something more urgent to say.
+            let is_plain = server.work.is_empty() && !primary.has_fallen_back && !is_replaced(world, node);
+            (config.copies_first && is_waiting && is_plain)
+                .then(|| Votes::from_senders(holders, config.servers, config.copies(), words))
+        }
+        Role::Backup => None,
+    }
+}
+
+/// Says how a primary replicates, or how far a backup is behind.
 fn condition(world: &World, node: NodeId, server: &Server) -> Note {
     if let Some(waiting) = server.work.len().checked_sub(1) {
         let text = if waiting == 0 { t!("busy").to_owned() } else { t!("busy, {waiting} waiting", waiting) };
@@ -112,10 +144,7 @@ fn condition(world: &World, node: NodeId, server: &Server) -> Note {
             Note::toned(t!("now asynchronous"), Tone::Bad)
         }
         Role::Primary(_) => Note::new(mode(world.config)),
-        Role::Candidate(candidate) => {
-            let missing = world.config.take_over_quorum().saturating_sub(candidate.heard.count());
-            Note::toned(tn!(missing, "needs {n} more server", "needs {n} more servers"), Tone::Candidate)
-        }
+        Role::Candidate(_) => Note::default(),
         Role::Backup => lag(world, node, server),
     }
 }

@@ -167,15 +167,7 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
         status = note.text;
     }
     let width = if has_band { 124 } else { 164 };
-    Card {
-        icon: Icon::Database,
-        status,
-        tone,
-        width,
-        parts,
-        subject: Some(0..keys.len()),
-        ..world.card(node)
-    }
+    Card { icon: Icon::Server, status, tone, width, parts, subject: Some(0..keys.len()), ..world.card(node) }
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {
@@ -214,11 +206,13 @@ fn write_step(world: &World, node: NodeId) -> Option<Bubble> {
 }
 
 fn tally(progress: Progress, config: &Config) -> Part {
-    let Progress { replies, needed, replicas, .. } = progress;
+    let Progress { replies, senders, needed, replicas, .. } = progress;
     let count = tn!(replies, "{n} reply", "{n} replies");
     let mut votes = Votes::new(count.clone(), replies, 0, replicas, needed);
+    votes.senders = senders.iter().collect();
     if has_band(config) {
         votes.label = format!("{count}, {} = {needed}", if progress.is_write { 'W' } else { 'R' });
+        votes.short_label = count;
     }
     Part::Tally(votes)
 }

@@ -1,6 +1,6 @@
 //! The picture of remote procedure calls: a sequence diagram between the customers and the payment server.
 
-use crate::rpc::{PAYMENT, Procedure, Rpc, Semantics, story};
+use crate::rpc::{PAYMENT, Procedure, Rpc, Semantics, Timer, story};
 use netsplit_sim::{
     Block, Bubble, Card, Figure, NodeId, Note, Outcome, Part, Picture, PictureContext, Row, SequenceDiagram,
     Tone, format_amount,
@@ -77,7 +77,8 @@ fn server_card(world: &World) -> Card {
 }
 
 fn customer_card(world: &World, customer: NodeId) -> Card {
-    Card { width: 112, bubble: bubble(world, customer), ..world.card(customer) }
+    let timeout = world.countdown(customer, Timer::Timeout);
+    Card { width: 112, timeout, bubble: bubble(world, customer), ..world.card(customer) }
 }
 
 fn bubble(world: &World, customer: NodeId) -> Option<Bubble> {

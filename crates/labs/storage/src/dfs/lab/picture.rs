@@ -269,7 +269,7 @@ fn server_card(world: &World, server: NodeId, order: &[u32]) -> Card {
         Some(Files::ChunkServer(state)) if state.leases.contains(&count.saturating_sub(1)) => {
             Card { icon: Icon::None, ..card }
         }
-        _ => Card { icon: Icon::Database, tone: Some(Tone::Follow), status: String::new(), ..card },
+        _ => Card { icon: Icon::Server, tone: Some(Tone::Follow), status: String::new(), ..card },
     }
 }
 
@@ -314,7 +314,7 @@ fn nfs_card(world: &World) -> Card {
     let file = &world.node(MASTER).disk.file;
     let cells = file[file.len().saturating_sub(NFS_LINES)..].iter().copied().map(line_cell).collect();
     Card {
-        icon: Icon::Database,
+        icon: Icon::Server,
         status: tn!(file.len() as u64, "{n} line", "{n} lines"),
         width: 260,
         parts: vec![Part::Cells { cells, lines: 3 }],

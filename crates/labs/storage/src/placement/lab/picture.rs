@@ -176,7 +176,7 @@ fn node_card(world: &World, node: NodeId) -> Card {
     let status =
         if is_spare { t!("spare").to_owned() } else { tn!(keys.len() as u64, "{n} key", "{n} keys") };
     let card =
-        Card { icon: Icon::Database, tone: is_member.then_some(Tone::Follow), status, ..world.card(node) };
+        Card { icon: Icon::Server, tone: is_member.then_some(Tone::Follow), status, ..world.card(node) };
     if world.config.way != Scheme::Ring {
         let cells = key_cells(world, node, keys);
         return Card { width: 180, parts: vec![Part::Cells { cells, lines: 2 }], ..card };

@@ -76,8 +76,7 @@ fn controller_card(world: &World) -> Card {
         index: Some(index),
         ..Cell::new(shard.range.to_string(), hue(shard.owner))
     };
-    let strip =
-        |shards: &[Shard]| Part::Log(Log { cells: (1..).zip(shards).map(cell).collect(), marks: Vec::new() });
+    let strip = |shards: &[Shard]| Part::Log(Log::new((1..).zip(shards).map(cell).collect()));
     let mut parts: Vec<Part> = map.shards.chunks(SHARDS_MAX / 2).map(strip).collect();
     // A blank row of the same height keeps room for the shards that splits will add.
     parts.resize(2, Part::Row(Row { is_large: true, ..Row::default() }));

@@ -200,6 +200,6 @@ fn sink_card(world: &World) -> Card {
     };
     let status =
         if disk.completed == 0 { String::new() } else { t!("checkpoint {number}", number = disk.completed) };
-    let parts = vec![Part::Log(Log { cells, marks: Vec::new() }), Part::Note(Note::new(note))];
+    let parts = vec![Part::Log(Log::new(cells)), Part::Note(Note::new(note))];
     Card { icon: Icon::None, status, width: 172, parts, ..world.card(SINK) }
 }

@@ -67,7 +67,7 @@ fn terminal_card(world: &World, node: NodeId) -> Card {
     rows.resize(LINES, Row::default());
     Card {
         form: CardForm::Box,
-        icon: Icon::Document,
+        icon: Icon::Person,
         status,
         tone: Some(tone),
         hue: Some(hue(node)),

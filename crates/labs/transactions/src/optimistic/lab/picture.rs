@@ -39,7 +39,7 @@ pub fn picture(world: &World) -> Picture {
         ..world.card(*client)
     });
     let shards = ROWS.map(|row| Card {
-        icon: Icon::Database,
+        icon: Icon::Server,
         status: if netsplit_sim::has_plain_amounts() || !row.item_name_or(0, "").is_empty() {
             t!("row {account}", account = account(row))
         } else {

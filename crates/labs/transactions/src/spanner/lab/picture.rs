@@ -82,7 +82,7 @@ fn shard_card(world: &World, me: NodeId) -> Card {
     // A waiting shard has the colour that its wait has on the time axis.
     let is_waiting = shard.entries.iter().any(|entry| matches!(entry.stage, Stage::CommitWait(..)));
     let tone = if is_up && is_waiting { Some(Tone::Lead) } else { card.tone };
-    Card { icon: Icon::Database, status, tone, width: 168, parts, subject: Some(1..2), ..card }
+    Card { icon: Icon::Server, status, tone, width: 168, parts, subject: Some(1..2), ..card }
 }
 
 /// Says who holds the row's lock, and what for.

@@ -4,9 +4,9 @@ use super::{World, bank};
 use crate::split_brain::{Job, JobStep, SplitBrain, Timer, Worker};
 use netsplit_kit::quorum::majority;
 use netsplit_sim::{
-    Card, Health, NodeId, Note, Part, ProtocolView as _, Row, STOPWATCH, Tone, format_amount,
+    Card, Health, NodeId, Note, Part, ProtocolView as _, Row, STOPWATCH, Tone, Votes, format_amount,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 pub fn running<'a>(world: &World<'a>, node: NodeId) -> Option<&'a Worker> {
     match world.node(node).state {
@@ -45,6 +45,8 @@ pub fn card(world: &World, node: NodeId) -> Card {
         activity.tone = Some(Tone::Bad);
     }
 
+    let grants = worker.filter(|_| rejected.is_none()).and_then(|worker| grants(world, worker));
+
     // The header has no room for “former leader”.
     let role =
         if has_lost_lease { t!("ex-leader") } else { SplitBrain::glyph(&world.node(node)).role.text() };
@@ -55,7 +57,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
         timeout: lease.and_then(|_| world.countdown(node, Timer::Expiry)),
         parts: vec![
             Part::Row(Row { is_large: true, ..token_row }),
-            Part::Row(activity),
+            grants.map_or(Part::Row(activity), Part::Tally),
             Part::Note(lease_age(world, node)),
         ],
         ..world.card(node)
@@ -78,12 +80,16 @@ fn lease_age(world: &World, node: NodeId) -> Note {
     }
 }
 
+/// Counts the replicas that have granted the lease for which a worker is asking.
+fn grants(world: &World, worker: &Worker) -> Option<Votes> {
+    let config = world.config;
+    let needed = if config.majority { majority(config.replicas) } else { 1 };
+    let words = |yes| tn!(yes, "{n} grant", "{n} grants");
+    Some(Votes::from_senders(worker.asking.as_ref()?.yes.iter(), config.replicas, needed, words))
+}
+
 fn activity(world: &World, worker: &Worker) -> Row {
     let config = world.config;
-    if let Some(asking) = &worker.asking {
-        let needed = if config.majority { majority(config.replicas) } else { 1 };
-        return Row::new(t!("grants"), t!("{count} of {needed} needed", count = asking.yes.count(), needed));
-    }
     match worker.job {
         Some(Job { step: JobStep::Reading, .. }) => Row::new(t!("reading the value"), ""),
         Some(Job { step: JobStep::Working(read), .. }) => {

@@ -45,7 +45,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     // “Participant” would suggest that the bank has a part in the current transfer.
     let is_idle = bank.is_some_and(|bank| bank.parts.is_empty() && !bank.refuses);
     let role = if is_idle { String::new() } else { card.status.clone() };
-    let icon = if world.config.accounts { Icon::Bank } else { Icon::Database };
+    let icon = if world.config.accounts { Icon::Bank } else { Icon::Server };
     Card {
         icon: if voted.is_some_and(|part| part.leading.is_some()) { Icon::Flag } else { icon },
         status: voted.map_or(role, |part| status(part, &card.status, world.config)),

@@ -115,16 +115,21 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
         replies = Replies { acks: replies.acks, ..none };
     }
     if config.is_three_phase() {
+        let phase = |name: &str, senders: Tally, no: u64, count: String| {
+            let count = if has_forgotten { t!("forgotten").to_owned() } else { count };
+            let label = format!("{name}: {count}");
+            Part::Tally(Votes { no, label, short_label: count, ..from_all_banks(senders, voters) })
+        };
         let votes = t!("{count} of {all} Yes", count = replies.yes.count(), all = voters);
         let acks = t!("{count} of {all} ACKs", count = replies.acks.count(), all = voters);
-        let row = |name: &str, count: &str| {
-            Part::Row(Row::new(name, if has_forgotten { t!("forgotten") } else { count }))
-        };
         let vote = tx.map_or_else(|| t!("1. vote").to_owned(), |tx| t!("1. vote on {tx}", tx));
-        return vec![row(&vote, &votes), row(t!("2. pre-commit"), &acks)];
+        return vec![
+            phase(&vote, replies.yes, replies.no.count(), votes),
+            phase(t!("2. pre-commit"), replies.acks, 0, acks),
+        ];
     }
     let forgotten = |label: &str| {
-        Part::Tally(Votes { voters, needed: voters, label: label.to_owned(), ..Votes::default() })
+        Part::Tally(Votes { label: label.to_owned(), ..from_all_banks(Tally::default(), voters) })
     };
     let count = replies.yes.count();
     let words = match (replies.no.iter().next(), tx) {
@@ -135,7 +140,8 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
     let votes = if has_forgotten {
         forgotten(t!("votes forgotten"))
     } else {
-        Part::Tally(Votes::new(words, count, replies.no.count(), voters, voters))
+        let senders = replies.yes.iter().collect();
+        Part::Tally(Votes { senders, ..Votes::new(words, count, replies.no.count(), voters, voters) })
     };
     let mut parts = vec![votes];
     if config.presumed_abort {
@@ -146,10 +152,21 @@ fn tallies(world: &World, node: NodeId, tx: Option<Tx>, active: Option<&ActiveTr
         } else {
             // An abort needs no ACKs, so the words don't ask for any.
             let label = tn!(acks, "{n} ACK", "{n} ACKs");
-            Part::Tally(Votes { yes: acks, no: 0, voters, needed: voters, label })
+            Part::Tally(Votes { label, ..from_all_banks(replies.acks, voters) })
         });
     }
     parts
+}
+
+/// Returns a tally without words, which needs a reply from each of the `banks`.
+fn from_all_banks(senders: Tally, banks: u64) -> Votes {
+    Votes {
+        yes: senders.count(),
+        voters: banks,
+        needed: banks,
+        senders: senders.iter().collect(),
+        ..Votes::default()
+    }
 }
 
 /// Whether a crash has erased the replies about `tx`. Until the restart, a logged decision keeps the replies that
@@ -183,13 +200,15 @@ fn replica(
 ) -> Card {
     let footer = match active.map(|run| &run.phase) {
         Some(Phase::Leading(ballot)) => {
-            let count = ballot.replied.count();
-            let words = if ballot.is_in_phase_2() {
-                t!("{count} accepted", count)
-            } else {
-                tn!(count, "{n} promise", "{n} promises")
+            let words = |count| {
+                if ballot.is_in_phase_2() {
+                    t!("{count} accepted", count)
+                } else {
+                    tn!(count, "{n} promise", "{n} promises")
+                }
             };
-            Part::Tally(Votes::new(words, count, 0, config.coordinators, majority(config.coordinators)))
+            let all = config.coordinators;
+            Part::Tally(Votes::from_senders(ballot.replied.iter(), all, majority(all), words))
         }
         _ => Part::Note(Note::default()),
     };
