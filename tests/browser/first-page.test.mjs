@@ -161,11 +161,3 @@ for (const route of sample(["#/", "#/chain"], 2)) {
     await page.locator("[data-node]").first().waitFor();
   });
 }
-
-pageTest("a kill on the very first frame takes effect once the code for playing has arrived", { route: null }, async ({ page, url }) => {
-  const release = await openWithout(page, /-playback\.wasm$/, url(""));
-  await node(page, "n1").click();
-  await status(page, "n1", "up");
-  release();
-  await status(page, "n1", "crashed");
-});

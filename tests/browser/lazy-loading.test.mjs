@@ -144,15 +144,15 @@ hostTest("after an update of the site, a figure that comes into view asks for a 
   await Promise.all([page.waitForEvent("load"), button(figure, "Reload the page").click()]);
 });
 
-const WITHOUT_PLAYBACK = { route: null, fresh: true, problems: /wasm|fetch|ERR_FAILED/i };
-pageTest("if the code for playing fails to load, Try again loads it and no click is lost", WITHOUT_PLAYBACK, async ({ page, url }) => {
-  await page.route(/-playback\.wasm$/, (route) => route.abort());
-  await page.goto(url("#/raft"));
+const WITHOUT_CHARTS = { route: null, fresh: true, problems: /wasm|fetch|ERR_FAILED/i };
+pageTest("if the code for a chart fails to load, the nodes are drawn and Try again adds the chart", WITHOUT_CHARTS, async ({ page, url }) => {
+  await page.route(/-stage_charts\.wasm$/, (route) => route.abort());
+  await page.goto(url("#/retries"));
   await page.getByRole("alert").getByText("could not be loaded").waitFor();
-  await node(page, "n1").click();
-  await page.unroute(/-playback\.wasm$/);
+  await page.locator("[data-node]").first().waitFor();
+  await page.unroute(/-stage_charts\.wasm$/);
   await button(page, "Try again").click();
-  await page.getByRole("toolbar", { name: "n1", exact: true }).waitFor();
+  await page.getByRole("group", { name: /^Live: / }).waitFor();
 });
 
 if (THOROUGH)

@@ -213,10 +213,7 @@ const PROGRAMS: &str = "programs";
 const EXAMPLE: &str = "example";
 
 /// The parts that some first frames need, and that therefore must not wait for the parts that load later.
-const EARLY: [&str; 2] = ["home", "links"];
-
-/// The part that sets a run in motion after its first frame. It mustn't wait for the code of the panels.
-const PLAYBACK: &str = "playback";
+const EARLY: [&str; 4] = ["home", "links", "stage_charts", "stage_lanes"];
 
 /// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";
@@ -341,8 +338,6 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             &mut plan.with_main
         } else if let [part] = early[..] {
             plan.common.entry(format!("{part}_common")).or_default()
-        } else if wanted == 0 && users.iter().any(|user| user == PLAYBACK) {
-            plan.common.entry(format!("{PLAYBACK}_common")).or_default()
         } else if is_for_examples && users.len() <= 1 && !users.iter().any(is_first) {
             // A file called `split_brain_common` would pass for one of the splitter's parts.
             plan.common
@@ -511,17 +506,15 @@ mod tests {
     }
 
     #[test]
-    fn neither_examples_nor_playback_cost_a_first_frame_another_request() {
+    fn examples_cost_a_first_frame_no_further_request() {
         let chunks = vec![
             shared("large", &["a", "b"], SHARED_MIN),
             shared("piece", &["a", "b", "example_code"], 9),
             shared("first", &["a", "example_code"], 9),
-            shared("tick", &["controls", "playback"], SHARED_MIN),
         ];
         let plan = plan(chunks.clone(), &["a", "b", "c", "d"].map(str::to_owned));
         assert_eq!(plan.common["large_joined"], chunks[..2]);
-        assert_eq!(plan.with_main, chunks[2..3]);
-        assert_eq!(plan.common["playback_common"], chunks[3..]);
+        assert_eq!(plan.with_main, chunks[2..]);
     }
 
     #[test]

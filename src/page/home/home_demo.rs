@@ -22,9 +22,6 @@ use yew::prelude::*;
 static ADDRESS: Lazy<fn(&Player) -> String> =
     lazy!(controls: fn(&Player) -> String = |player| queries::address(&player.timeline));
 
-/// The code that plays the run and reacts to the visitor. It loads right after the first frame.
-static HANDLE_EVENT: Lazy<fn(&mut Run, Event)> = lazy!(playback: fn(&mut Run, Event) = Run::handle_event);
-
 /// The captions after the opening one come with the rest of the home page.
 static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> Caption = |player| {
     tour::caption(player.world(), player.timeline.frame(), player.timeline.applied_inputs())
@@ -40,8 +37,8 @@ pub struct Props {
 
 pub enum Event {
     Loaded(Result<(), LoadError>),
-    /// The attempt to load the code that plays the run has ended.
-    Ready(Result<(), LoadError>),
+    /// The first frame is on the screen.
+    Painted,
     Retry,
     /// The attempt to load the captions has ended.
     CaptionsLoaded,
@@ -67,8 +64,6 @@ pub enum Event {
 pub struct HomePageDemo {
     run: Option<Run>,
     failed: Option<LoadError>,
-    /// The events that came before the code that handles them.
-    unhandled: Vec<Event>,
     /// The size of the stage, once it has been measured.
     size: Option<(f64, f64)>,
     reduced: bool,
@@ -120,7 +115,6 @@ impl Component for HomePageDemo {
         HomePageDemo {
             run,
             failed: None,
-            unhandled: Vec::new(),
             size: None,
             reduced,
             is_visible: false,
@@ -153,15 +147,15 @@ impl Component for HomePageDemo {
         self.observers = size.map(|size| (size, visibility));
         ctx.link().send_future(async {
             platform::next_paint().await;
-            Event::Ready(HANDLE_EVENT.load().await.map(drop))
+            Event::Painted
         });
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Loaded(Ok(())) => self.run = Run::begin(!self.reduced),
-            Event::Ready(Ok(())) => ctx.props().on_shown.emit(()),
-            Event::Loaded(Err(why)) | Event::Ready(Err(why)) => {
+            Event::Painted => ctx.props().on_shown.emit(()),
+            Event::Loaded(Err(why)) => {
                 self.failed = Some(why);
                 self.observers = None;
                 ctx.props().on_shown.emit(());
@@ -179,12 +173,9 @@ impl Component for HomePageDemo {
             | Event::Accept
             | Event::Play(_)
             | Event::CaptionsLoaded => {
-                self.unhandled.push(event);
-            }
-        }
-        if let (Some(run), Some(handle_event)) = (&mut self.run, HANDLE_EVENT.get()) {
-            for event in self.unhandled.drain(..) {
-                handle_event(run, event);
+                if let Some(run) = &mut self.run {
+                    run.handle_event(event);
+                }
             }
         }
         self.sync_playback(ctx);
@@ -228,9 +219,7 @@ impl Component for HomePageDemo {
 impl HomePageDemo {
     /// Plays the run and requests animation frames, but only while the demo is visible and not paused.
     fn sync_playback(&mut self, ctx: &Context<Self>) {
-        let plays = self.is_visible
-            && HANDLE_EVENT.get().is_some()
-            && self.run.as_ref().is_some_and(|run| run.should_play);
+        let plays = self.is_visible && self.run.as_ref().is_some_and(|run| run.should_play);
         if let Some(run) = self.run.as_mut().filter(|run| run.player.get().pace.is_playing() != plays) {
             run.player.get_mut().pace.set_playing(plays);
             run.refresh();

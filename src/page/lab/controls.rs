@@ -28,8 +28,8 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{
-    DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
-    explain_action,
+    ComparisonTarget, DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback,
+    PlayerHandle, Tool, explain_action,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;
@@ -69,9 +69,21 @@ pub struct Controls {
     pub describe_outcome: DescribeOutcome,
     pub url_fragment: fn(&Playback) -> String,
     pub explain_action: ExplainAction,
+    pub compare: fn(&mut LabPage, &ComparisonTarget),
 }
 
-pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const { &Controls { url_fragment: Playback::url_fragment, render: LabPage::control_slots, extend_status_logs: |playback| playback.extend_status_logs(platform::now), highlight_sentence, highlight_comparison, explain_action, describe_outcome } });
+pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const {
+    &Controls {
+        render: LabPage::control_slots,
+        extend_status_logs: |playback| playback.extend_status_logs(platform::now),
+        highlight_sentence,
+        highlight_comparison,
+        describe_outcome,
+        url_fragment: Playback::url_fragment,
+        explain_action,
+        compare: LabPage::compare,
+    }
+});
 
 impl LabPage {
     fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {

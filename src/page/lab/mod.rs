@@ -39,7 +39,6 @@ use netsplit_sim::format_decimal;
 use netsplit_text::{t, tr};
 use pending_commands::CommandWaitingForRole;
 use std::rc::Rc;
-use update::HANDLERS;
 use yew::prelude::*;
 
 #[derive(Properties)]
@@ -69,7 +68,6 @@ pub enum Event {
     },
     /// The page is in the document, and its stage has been measured.
     Mounted,
-    HandlersFailed(LoadError),
     Key(KeyboardEvent),
     CloseNotice,
     CloseCaption,
@@ -102,8 +100,6 @@ pub struct LabPage {
     panels: Option<Box<dyn LabPanels>>,
     /// The error from loading the panels, if any.
     unloaded: Option<LoadError>,
-    /// The events that came before the code that handles them.
-    unhandled: Vec<Event>,
     dialog: Option<Dialog>,
     reduced: bool,
     /// Tracks which events have been reported to the host page.
@@ -154,7 +150,6 @@ impl Component for LabPage {
             active_lesson,
             panels: None,
             unloaded: None,
-            unhandled: Vec::new(),
             dialog: None,
             reduced: platform::media("(prefers-reduced-motion: reduce)"),
             voice: !place.is_embedded(),
@@ -201,7 +196,14 @@ impl Component for LabPage {
         self.observer = self.stage.cast().and_then(|element: web_sys::Element| {
             SizeObserver::new(&element, move |width, height| link.send_message(Event::Size { width, height }))
         });
-        ctx.link().send_message(Event::Mounted);
+        if CONTROLS.get().is_some() {
+            return ctx.link().send_message(Event::Mounted);
+        }
+        ctx.link().send_future(async {
+            // Even requesting the rest of the page would delay the first frame on a slow phone.
+            platform::next_paint().await;
+            Event::Mounted
+        });
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
@@ -211,7 +213,7 @@ impl Component for LabPage {
         }
         start_slice(platform::now);
         let is_frame = matches!(event, Event::Frame { .. });
-        let has_changed = self.receive(ctx, event);
+        let has_changed = self.handle_event(ctx, event);
         // Any other event can set something in motion, which the next frame finds out.
         let needs_frames = !is_frame
             || has_changed
@@ -406,7 +408,7 @@ impl LabPage {
         crate::page::run::keys::listen(
             root.as_ref(),
             ctx.link().clone(),
-            |page, key| HANDLERS.get().is_some_and(|handlers| (handlers.msg_for_key)(page, key).is_some()),
+            |page, key| page.msg_for_key(key).is_some(),
             Event::Key,
         )
     }

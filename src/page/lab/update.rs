@@ -6,58 +6,19 @@ use super::{Event, LabPage, frames};
 use crate::page::lab::lab_panels::{self, LAB_PANELS};
 use crate::page::run::{keys, solved_challenges};
 use crate::platform;
-use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
 use netsplit_engine::player::{Side, queries};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The code that plays a run and reacts to the reader. It loads right after the first frame, before the controls.
-#[derive(Clone, Copy)]
-pub struct Handlers {
-    handle_event: fn(&mut LabPage, &Context<LabPage>, Event) -> bool,
-    pub msg_for_key: fn(&LabPage, &KeyboardEvent) -> Option<Msg>,
-}
-
-pub static HANDLERS: Lazy<Handlers> = lazy!(
-    playback: Handlers = Handlers { handle_event: LabPage::handle_event, msg_for_key: LabPage::msg_for_key }
-);
-
 impl LabPage {
-    /// Handles an event, or keeps it until the handlers have loaded. Returns whether the page needs to re-render.
-    pub(super) fn receive(&mut self, ctx: &Context<Self>, event: Event) -> bool {
-        match event {
-            Event::Size { width, height } => self.size = Some((width, height)),
-            Event::Mounted | Event::Again if HANDLERS.get().is_none() => {
-                self.unloaded = None;
-                ctx.link().send_future(async {
-                    // Even requesting the rest of the page would delay the first frame on a slow phone.
-                    platform::next_paint().await;
-                    HANDLERS.load().await.map_or_else(Event::HandlersFailed, |_| Event::Mounted)
-                });
-            }
-            Event::HandlersFailed(why) => {
-                self.unloaded = Some(why);
-                self.report_mounted();
-            }
-            event => {
-                self.unhandled.push(event);
-                let Some(handlers) = HANDLERS.get() else { return false };
-                let mut has_changed = false;
-                for event in std::mem::take(&mut self.unhandled) {
-                    has_changed |= (handlers.handle_event)(self, ctx, event);
-                }
-                return has_changed;
-            }
-        }
-        true
-    }
-
-    fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
+    /// Returns whether the page needs to re-render.
+    pub(super) fn handle_event(&mut self, ctx: &Context<Self>, event: Event) -> bool {
         match event {
             Event::Frame { seconds } => return self.frame(seconds),
-            Event::Size { .. } | Event::HandlersFailed(_) => {}
+            Event::Size { width, height } => self.size = Some((width, height)),
             Event::Mounted | Event::Again => self.start(ctx),
             Event::CloseNotice => self.playback.notice = None,
             Event::CloseCaption => self.playback.is_caption_hidden = true,
@@ -67,7 +28,12 @@ impl LabPage {
             Event::ControlsLoaded(loaded) => self.unloaded = loaded.err(),
             Event::Panels(event) => return self.handle_panels_event(event),
             Event::Do(msg) if !self.is_allowed(&msg) => return false,
-            Event::Do(Msg::Compare(with)) => self.compare(&with),
+            Event::Do(Msg::Compare(with)) => {
+                // Only the controls send this message.
+                if let Some(controls) = CONTROLS.get() {
+                    (controls.compare)(self, &with);
+                }
+            }
             Event::Do(msg) => {
                 self.handle_msg(msg);
                 self.refresh_after_change();
@@ -83,22 +49,18 @@ impl LabPage {
         true
     }
 
-    /// Starts the animation and everything else that the first frame can do without.
+    /// Starts the animation, and loads the controls and the panels.
     fn start(&mut self, ctx: &Context<Self>) {
         self.unloaded = None;
         self.frames = Some(frames(ctx));
-        self.report_mounted();
+        if let HostMode::Embedded(embedding) = &self.place {
+            (embedding.on_mounted)();
+        }
         let link = ctx.link().clone();
         if self.place.is_embedded() {
             spawn_local(async move { link.send_message(Event::ControlsLoaded(controls().await)) });
         } else if self.panels.is_none() {
             spawn_local(async move { link.send_message(Event::Loaded(panels().await)) });
-        }
-    }
-
-    fn report_mounted(&self) {
-        if let HostMode::Embedded(embedding) = &self.place {
-            (embedding.on_mounted)();
         }
     }
 
@@ -196,7 +158,7 @@ impl LabPage {
         platform::set_address(&address);
     }
 
-    fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
+    pub(super) fn msg_for_key(&self, event: &KeyboardEvent) -> Option<Msg> {
         if self.place == HostMode::Measured || self.dialog.is_some() || !keys::should_handle_keys(&self.root)
         {
             return None;
@@ -266,7 +228,7 @@ impl LabPage {
 
     /// Navigates to the comparison page. Playback stops first, so that this page can't overwrite the new URL
     /// in the meantime.
-    fn compare(&mut self, with: &ComparisonTarget) {
+    pub(super) fn compare(&mut self, with: &ComparisonTarget) {
         self.playback.set_playing(false);
         let address = with.comparison_url(&self.playback.player());
         let refused = address.map(|to| platform::go(&to)).err();

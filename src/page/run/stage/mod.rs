@@ -2,9 +2,9 @@
 
 mod action_bar;
 mod cuts;
-mod extras;
 mod layout_animation;
 mod node;
+mod parts;
 mod pointer;
 mod props;
 mod rate_limited_text;

@@ -396,7 +396,7 @@ impl PointerContext {
 /// Handles an event, and returns whether the stage needs to be redrawn.
 type React = fn(&PointerContext, &mut Gesture, &mut NodeDragOffsets, &PointerEvent) -> bool;
 
-/// What the stage does about each event of a pointer. This is a table so that it can load with the extras.
+/// What the stage does about each event of a pointer. This is a table so that it can load after the first frame.
 #[derive(Clone, Copy)]
 pub struct Reactions {
     down: React,

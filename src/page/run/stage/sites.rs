@@ -7,7 +7,7 @@ use crate::page::widgets::markup::shapes_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::stage::arrange::with_sites;
-use netsplit_draw::stage::drawing::{DrawFigures, Drawing, Stage, draw_sites_and_figures};
+use netsplit_draw::stage::drawing::{DrawSites, Drawing, Stage, draw_sites};
 use netsplit_draw::stage::layout::action_bar::Anchor;
 use netsplit_draw::stage::primitives::geometry::Rect;
 use netsplit_draw::stage::primitives::measures::{HAIR, LARGE_CORNER};
@@ -24,7 +24,7 @@ use yew::prelude::*;
 #[derive(Clone, Copy)]
 pub struct Sites {
     pub arrange: fn(Rc<Picture>, &Moment) -> Rc<Picture>,
-    pub figures: DrawFigures,
+    pub draw: DrawSites,
     pub buttons: fn(&StageProps, &[SiteHeading]) -> Html,
     pub action_bar: fn(&StageProps, &Drawing, &Stage, &Callback<Rect>) -> Option<Html>,
 }
@@ -32,7 +32,7 @@ pub struct Sites {
 pub static SITES: Lazy<Sites> = lazy!(
     stage_sites: Sites = Sites {
         arrange: with_sites,
-        figures: draw_sites_and_figures,
+        draw: draw_sites,
         buttons: site_buttons_view,
         action_bar: |props, drawing, stage, placed| {
             site_action_bar_view(props, &drawing.sites, &|area| anchor_at(area, props, drawing, stage), placed)

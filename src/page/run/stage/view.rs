@@ -1,8 +1,9 @@
 //! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
 
-use super::extras::{Extras, use_extras};
+use super::cuts::heal_buttons_view;
 use super::layout_animation::use_animated_layout;
 use super::node::{NodeCallbacks, NodeCard, NodeFacts};
+use super::parts::{Needs, Parts, use_parts};
 use super::pointer::{
     NodeDragOffsets, PointerContext, use_node_click_handler, use_node_key_handler, use_pointer_handlers,
 };
@@ -19,9 +20,9 @@ use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
-use netsplit_draw::stage::content::picture::staged;
-use netsplit_draw::stage::cuts::Cuts;
+use netsplit_draw::stage::content::picture::{staged, with_clocks};
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
+use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::messages::tokens::LabelHistory;
@@ -55,17 +56,14 @@ pub fn unmeasured_stage_view() -> Html {
 static SWARM: Lazy<fn(&StageProps) -> Html> =
     lazy!(crowd: fn(&StageProps) -> Html = |props| html! { <SwarmCanvasStage ..props.clone() /> });
 
-/// Returns the picture to draw, which has room for vector clocks and sites once the code for those has loaded.
+/// Returns the picture to draw, which has room for sites once the code for those has loaded.
 #[hook]
-fn use_picture(props: &StageProps, extras: Option<Extras>, sites: Option<Sites>) -> Rc<Picture> {
-    let wanted = (props.player.clone(), props.light.clone(), [extras.is_some(), sites.is_some()]);
+fn use_picture(props: &StageProps, sites: Option<Sites>) -> Rc<Picture> {
+    let wanted = (props.player.clone(), props.light.clone(), sites.is_some());
     let picture = use_memo(wanted, |(player, light, _)| {
         let player = player.get();
         let moment = player.moment_without_status();
-        let mut picture = staged(&moment);
-        if let Some(extras) = extras {
-            picture = (extras.with_clocks)(picture, &moment, light);
-        }
+        let picture = with_clocks(staged(&moment), &moment, light);
         if let Some(sites) = sites { (sites.arrange)(picture, &moment) } else { picture }
     });
     Rc::clone(&*picture)
@@ -110,15 +108,10 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
     use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
 }
 
-/// Lays out the cuts, once the code for that has loaded.
 #[hook]
-fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout, extras: Option<Extras>) -> Rc<Cuts> {
-    let player = props.player.get();
-    let request = extras.map(|it| (it.cuts_request)(&player, picture, layout, &props.light.hidden));
-    use_memo((request, selected_cut(props.selection)), |(request, selected)| match (extras, request) {
-        (Some(extras), Some(request)) => (extras.cuts)(request, *selected),
-        _ => Cuts::default(),
-    })
+fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout) -> Rc<Cuts> {
+    let request = CutsRequest::new(&props.player.get().moment(), picture, layout, &props.light.hidden);
+    use_memo((request, selected_cut(props.selection)), |(request, selected)| Cuts::new(request, *selected))
 }
 
 /// Returns the node that was focused last, and the callbacks of all nodes.
@@ -147,14 +140,13 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let frame = player.frame();
     let names = player.node_titles();
     let has_sites = !player.world().sites().is_empty();
-    let (extras, failure) = use_extras(width > 0.0, has_sites);
     let sites = SITES.get().filter(|_| has_sites);
-    let moment = &extras.map_or_else(|| player.moment_without_status(), |it| (it.moment)(player));
-    let picture = use_picture(props, extras, sites);
+    let moment = &player.moment();
+    let picture = use_picture(props, sites);
+    let Parts { input, painters, is_loading, failure } = use_parts(Needs::of(&picture, has_sites), sites);
     let layout = use_layout(&picture, props, &offsets);
-    let is_loading = width > 0.0 && extras.is_none() && failure.is_none();
-    let cuts = use_cuts(props, &picture, &layout, extras);
-    let reactions = extras.map(|it| it.reactions);
+    let cuts = use_cuts(props, &picture, &layout);
+    let reactions = input.map(|it| it.reactions);
     let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights, reactions), offsets);
     let attention = Attention {
         node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
@@ -166,21 +158,20 @@ pub fn SvgStage(props: &StageProps) -> Html {
         steps: props.reduced,
     };
     let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
-    let figures = extras.map(|extras| sites.map_or(extras.figures, |sites| sites.figures));
-    let drawing = stage.draw_with(figures, labels.take());
-    let bar = extras.filter(|_| !hands.busy).map(|extras| {
+    let drawing = stage.draw_with(painters, labels.take());
+    let bar = input.filter(|_| !hands.busy).map(|input| {
         let of_site = sites.and_then(|sites| (sites.action_bar)(props, &drawing, &stage, &placed));
-        of_site.unwrap_or_else(|| (extras.action_bar)(props, &drawing, &stage, placed))
+        of_site.unwrap_or_else(|| (input.action_bar)(props, &drawing, &stage, placed))
     });
-    let tooltip = extras.map(|extras| {
-        (extras.tooltip)(Scene {
+    let tooltip = input.map(|input| {
+        (input.tooltip)(Scene {
             stage: props.clone(),
             svg: svg.clone(),
             picture: picture.clone(),
             layout: layout.clone(),
             cuts: cuts.clone(),
             attention,
-            figures,
+            painters,
             grid: None,
         })
     });
@@ -198,7 +189,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 onpointercancel={&hands.cancel} onpointerleave={&hands.leave} onclick={&hands.click}>
                 <g class="picture" transform={layout.transform()}>
                     <g class="sides">{ memo_view(cuts.clone(), |cuts| shapes_view(&cuts.shapes)) }</g>
-                    <g>{ for extras.map(|it| (it.shading)(division, layout.bounds())) }</g>
+                    <g>{ for input.map(|it| (it.shading)(division, layout.bounds())) }</g>
                     { memo_view(drawing.backdrop, shapes_view) }
                     { memo_view(drawing.links, shapes_view) }
                     <g class="motes">{ shapes_view(&drawing.dots) }</g>
@@ -208,9 +199,9 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="timeouts">{ shapes_view(&drawing.timeouts) }</g>
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| element_view(card(&drawn, frame.nodes[node.index()].health))) }</g>
                     <g class="motes">{ shapes_view(&drawing.messages) }</g>
-                    <g class="sending">{ for extras.map(|it| shapes_view(&(it.gesture)(&hands, &layout))) }</g>
-                    <g>{ for extras.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
-                    <g>{ for extras.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
+                    <g class="sending">{ for input.map(|it| shapes_view(&(it.gesture)(&hands, &layout))) }</g>
+                    <g>{ heal_buttons_view(&cuts, names, &props.dispatch) }</g>
+                    <g>{ for input.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
                 </g>
             </svg>
             { tooltip.unwrap_or_default() }

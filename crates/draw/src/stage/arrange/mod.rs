@@ -63,10 +63,6 @@ impl FigureRole {
     }
 }
 
-fn has_lanes(figure: &Figure) -> bool {
-    matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))
-}
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 struct FigureSize {
     /// On a screen and in presenter mode.
@@ -147,7 +143,7 @@ impl LayoutRequest {
             heading_widths: Vec::new(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
-            lane_figure: picture.figures.iter().position(has_lanes),
+            lane_figure: picture.figures.iter().position(figures::has_lanes),
             is_fixed: picture.figures.iter().any(|figure| FigureRole::of(figure) == FigureRole::Fixed),
             is_partitioned: false,
             is_presenting: false,

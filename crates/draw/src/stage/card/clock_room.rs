@@ -1,5 +1,4 @@
-//! The room that a card keeps for the vector clock that the reader can switch on. `clock_rows` fills it, and loads
-//! after the page's first frame.
+//! The room that a card keeps for the vector clock that the reader can switch on. `clock_rows` fills it.
 
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};

@@ -1,4 +1,4 @@
-//! Finds the messages in flight, and draws them on their links. The page loads this after its first frame.
+//! Finds the messages in flight, and draws them on their links.
 
 use super::links;
 use super::{Drawing, Stage};

@@ -15,7 +15,7 @@ use super::cuts::Cuts;
 use super::cuts::position::CutForm;
 use super::figures::causal_order::{self, Plan};
 use super::figures::groups;
-use super::figures::{self, FigureContext, sequence};
+use super::figures::{self, DrawChart, FigureContext, sequence};
 use super::layout::{Detail, Layout};
 use super::messages::in_flight::Flight;
 use super::messages::tokens::LabelHistory;
@@ -158,11 +158,23 @@ fn context<'a>(
     }
 }
 
-/// The type of [`draw_figures`], which the page loads after its first frame.
-pub type DrawFigures = fn(&Stage, &mut Drawing);
+/// The drawing code that only some runs need, so that the page can load it on demand. Whatever has no painter is left out.
+#[derive(Clone, Copy, Default)]
+pub struct Painters {
+    pub sites: Option<DrawSites>,
+    pub charts: Option<DrawChart>,
+    pub lanes: Option<DrawLanes>,
+}
 
-/// Like [`draw_figures`], but also draws the sites. The page loads this only for a run that has any.
-pub fn draw_sites_and_figures(stage: &Stage, out: &mut Drawing) {
+pub type DrawSites = fn(&Stage, &mut Drawing);
+pub type DrawLanes = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
+
+impl Painters {
+    pub const ALL: Painters =
+        Painters { sites: Some(draw_sites), charts: Some(figures::draw_chart), lanes: Some(draw_lanes) };
+}
+
+pub fn draw_sites(stage: &Stage, out: &mut Drawing) {
     let sites = SiteDrawing::of_cards(stage.moment, stage.picture, stage.layout);
     for (nth, shape) in sites.boxes {
         out.backdrop.0[nth] = shape;
@@ -172,12 +184,14 @@ pub fn draw_sites_and_figures(stage: &Stage, out: &mut Drawing) {
     out.solids.extend(sites.headings.iter().map(|heading| heading.area));
     out.messages.0.extend(sites.badges.0);
     out.sites = sites.headings;
-    draw_figures(stage, out);
 }
 
-/// Draws the figures, rings, cuts' lines, casualties, vector clocks and messages.
-pub fn draw_figures(stage: &Stage, out: &mut Drawing) {
-    let flights = draw_backdrop(stage, out);
+/// Draws everything but the cards: sites, figures, rings, cuts' lines, casualties, vector clocks and messages.
+fn draw_around_cards(stage: &Stage, out: &mut Drawing, painters: Painters) {
+    if let Some(draw_sites) = painters.sites {
+        draw_sites(stage, out);
+    }
+    let flights = draw_backdrop(stage, out, painters);
     stage.cuts.draw_borders(&mut out.backdrop, stage.layout);
     // A figure that carries the messages draws their lines too.
     if flights.is_none() {
@@ -228,33 +242,40 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
 }
 
 /// Draws the figures. If messages travel inside one, also returns them.
-fn draw_backdrop(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
+fn draw_backdrop(stage: &Stage, out: &mut Drawing, painters: Painters) -> Option<Vec<Flight>> {
+    let Stage { moment, picture, layout, light, cuts, .. } = *stage;
+    let cx = FigureContext { moment, picture, layout, cards: &out.cards, cuts };
+    figures::draw(&mut out.backdrop, cx, painters.charts);
+    let flights = painters.lanes.and_then(|draw_lanes| draw_lanes(stage, out));
+    // The bands of a diagram would hide the rings' labels.
+    groups::rings(&mut out.backdrop, &light.rings, layout);
+    flights.or_else(|| one_way_flights(stage))
+}
+
+/// Returns the messages, if a figure gives each direction a line of its own.
+fn one_way_flights(stage: &Stage) -> Option<Vec<Flight>> {
+    let Stage { moment, picture, layout, .. } = *stage;
+    let route = figures::one_way_routes(picture, layout)?;
+    let is_shown = |number| stage.payload(number).is_none_or(|it| it.content != PayloadContent::Hidden);
+    let mut flights = stage.flights(&|number, message| route(layout, message).filter(|_| is_shown(number)));
+    for flight in &mut flights {
+        flight.has_own_line = true;
+        if moment.trace.message(flight.number).is_some_and(MessageRecord::is_held) {
+            flight.queue_up();
+        } else {
+            flight.keep_off_the_ends();
+        }
+    }
+    Some(flights)
+}
+
+/// Draws the diagram with a lane for each node, if there is one, and returns the messages that travel inside it.
+pub fn draw_lanes(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { moment, picture, layout, light, .. } = *stage;
-    figures::draw(
-        &mut out.backdrop,
-        FigureContext { moment, picture, layout, cards: &out.cards, cuts: stage.cuts },
-    );
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen) {
         out.solids.extend(sequence::draw(&mut out.backdrop, &steps, &picture.cards, layout, stage.cuts));
-        // The bands would hide the rings' labels.
-        groups::rings(&mut out.backdrop, &light.rings, layout);
         return Some(stage.flights(&|number, message| steps.route(number, message)));
-    }
-    groups::rings(&mut out.backdrop, &light.rings, layout);
-    if let Some(route) = figures::one_way_routes(picture, layout) {
-        let is_shown = |number| stage.payload(number).is_none_or(|it| it.content != PayloadContent::Hidden);
-        let mut flights =
-            stage.flights(&|number, message| route(layout, message).filter(|_| is_shown(number)));
-        for flight in &mut flights {
-            flight.has_own_line = true;
-            if moment.trace.message(flight.number).is_some_and(MessageRecord::is_held) {
-                flight.queue_up();
-            } else {
-                flight.keep_off_the_ends();
-            }
-        }
-        return Some(flights);
     }
     let diagram = Plan::new(moment, picture, layout, stage.cuts, light.vector_clocks)?;
     out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, picture, layout, light));
@@ -270,16 +291,16 @@ impl Stage<'_> {
 
     /// Draws the next frame of an animation. `labels` are those of the previous one.
     pub fn draw_after(&self, labels: LabelHistory) -> Drawing {
-        self.draw_with(Some(draw_sites_and_figures), labels)
+        self.draw_with(Painters::ALL, labels)
     }
 
-    /// Like [`Stage::draw_after`], but leaves out the figures, the links and the messages if `figures` is `None`.
-    pub fn draw_with(&self, figures: Option<DrawFigures>, labels: LabelHistory) -> Drawing {
+    /// Like [`Stage::draw_after`], but with only some of the painters.
+    pub fn draw_with(&self, painters: Painters, labels: LabelHistory) -> Drawing {
         let layout = fitted_layout(self.layout, self.picture);
-        Stage { layout: &layout, ..*self }.draw_fitted(figures, labels)
+        Stage { layout: &layout, ..*self }.draw_fitted(painters, labels)
     }
 
-    fn draw_fitted(&self, figures: Option<DrawFigures>, labels: LabelHistory) -> Drawing {
+    fn draw_fitted(&self, painters: Painters, labels: LabelHistory) -> Drawing {
         let Stage { moment, picture, layout, light, .. } = *self;
         let frame = moment.frame;
         let time = moment.time_us;
@@ -303,9 +324,7 @@ impl Stage<'_> {
         let buttons =
             self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        if let Some(figures) = figures {
-            figures(self, &mut out);
-        }
+        draw_around_cards(self, &mut out, painters);
         subject::mark_card(self, earlier.as_deref(), &mut out.cards);
         out
     }

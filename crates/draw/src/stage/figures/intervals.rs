@@ -162,7 +162,7 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     }
     out.rect(outline, SMALL_CORNER, ("state-taken", tone));
     // Whether the mark lies within the interval is the point of this chart, so the bar must not hide it.
-    let cut = plot.mark.clamp(outline.at.x, outline.right());
+    let cut = crate::numbers::within(plot.mark, outline.at.x, outline.right());
     out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), ("curve", "tone-lead"));
     let before = cut - outline.at.x;
     let after = outline.right() - cut;

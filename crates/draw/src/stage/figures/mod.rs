@@ -97,41 +97,65 @@ pub struct FigureContext<'a> {
     pub cuts: &'a Cuts,
 }
 
-pub fn draw(out: &mut Shapes, cx: FigureContext) {
+/// The type of [`draw_chart`].
+pub type DrawChart = fn(&mut Shapes, &Figure, Rect, FigureContext);
+
+/// Whether [`draw_chart`] draws a figure. The others are either small, or have lanes.
+pub fn is_chart(figure: &Figure) -> bool {
+    !matches!(figure, Figure::Note(_) | Figure::LogAxis { .. } | Figure::Band { .. }) && !has_lanes(figure)
+}
+
+/// Whether messages travel inside a figure, between lanes. The stage draws such a figure itself.
+pub fn has_lanes(figure: &Figure) -> bool {
+    matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))
+}
+
+pub fn draw(out: &mut Shapes, cx: FigureContext, draw_chart: Option<DrawChart>) {
     for (nth, &(index, rect)) in cx.layout.figures.iter().enumerate() {
         let Some(figure) = cx.picture.figures.get(usize::from(index)) else { continue };
         let mut shapes = Shapes::default();
-        match figure {
-            Figure::Note(words) => note(&mut shapes, words, rect, true, cx.moment.time_us),
-            Figure::LogAxis { name, first } => axis::draw(&mut shapes, name, *first, rect, cx),
-            Figure::History(bars) => history::draw(&mut shapes, bars, rect, cx),
-            Figure::Chain { captions, cells } => chain::draw(&mut shapes, captions, cells, rect),
-            Figure::Band { highlighted } => {
-                band::draw(&mut shapes, highlighted, cx.layout);
-            }
-            Figure::HashRing(ring) => hash_ring::draw(&mut shapes, ring, rect, cx),
-            Figure::FingerTable(table) => hash_ring::finger_table::draw(&mut shapes, table, rect),
-            Figure::Bus => bus::draw(&mut shapes, rect, cx.layout),
-            Figure::BlockTree { tree, contents, remarks, rivals } => {
-                block_tree::draw(&mut shapes, tree, [contents, remarks], rivals.as_ref(), rect, cx);
-            }
-            // The stage draws these figures itself, because messages travel inside them.
-            Figure::CausalOrder { .. } | Figure::Sequence(_) => {}
-            Figure::StateTree(tree) => state_tree::draw(&mut shapes, tree, rect, cx.layout),
+        match (figure, draw_chart) {
+            (Figure::Note(words), _) => note(&mut shapes, words, rect, true, cx.moment.time_us),
+            (Figure::LogAxis { name, first }, _) => axis::draw(&mut shapes, name, *first, rect, cx),
+            (Figure::Band { highlighted }, _) => band::draw(&mut shapes, highlighted, cx.layout),
             // Arrows join the cards wherever the figure stands, and an arrangement can repeat it to widen its gaps.
-            Figure::Arrows(_) if cx.layout.figures[..nth].iter().any(|(earlier, _)| *earlier == index) => {
+            (Figure::Arrows(_), _)
+                if cx.layout.figures[..nth].iter().any(|(earlier, _)| *earlier == index) =>
+            {
                 continue;
             }
-            Figure::Arrows(told) => arrows::draw(&mut shapes, told, cx.layout, cx.cuts),
-            Figure::Channels(all) => channels::draw(&mut shapes, all, cx),
-            Figure::Stairs { since } => stairs::draw(&mut shapes, *since, cx),
-            Figure::Plot(curves) => plot::draw(&mut shapes, curves, rect, cx.moment.time_us),
-            Figure::Intervals(chart) => intervals::draw(&mut shapes, chart, rect),
-            Figure::Waterfall(spans) => waterfall::draw(&mut shapes, spans, rect, cx),
+            (_, Some(draw_chart)) => draw_chart(&mut shapes, figure, rect, cx),
+            (_, None) => continue,
         }
         let mut attributes = accessible_name(figure);
         attributes.push(("data-figure", index.to_string()));
         out.group(attributes, shapes);
+    }
+}
+
+/// Draws one of the figures that only a few labs have.
+pub fn draw_chart(out: &mut Shapes, figure: &Figure, rect: Rect, cx: FigureContext) {
+    match figure {
+        Figure::History(bars) => history::draw(out, bars, rect, cx),
+        Figure::Chain { captions, cells } => chain::draw(out, captions, cells, rect),
+        Figure::HashRing(ring) => hash_ring::draw(out, ring, rect, cx),
+        Figure::FingerTable(table) => hash_ring::finger_table::draw(out, table, rect),
+        Figure::Bus => bus::draw(out, rect, cx.layout),
+        Figure::BlockTree { tree, contents, remarks, rivals } => {
+            block_tree::draw(out, tree, [contents, remarks], rivals.as_ref(), rect, cx);
+        }
+        Figure::StateTree(tree) => state_tree::draw(out, tree, rect, cx.layout),
+        Figure::Arrows(told) => arrows::draw(out, told, cx.layout, cx.cuts),
+        Figure::Channels(all) => channels::draw(out, all, cx),
+        Figure::Stairs { since } => stairs::draw(out, *since, cx),
+        Figure::Plot(curves) => plot::draw(out, curves, rect, cx.moment.time_us),
+        Figure::Intervals(chart) => intervals::draw(out, chart, rect),
+        Figure::Waterfall(spans) => waterfall::draw(out, spans, rect, cx),
+        Figure::Note(_)
+        | Figure::LogAxis { .. }
+        | Figure::Band { .. }
+        | Figure::CausalOrder { .. }
+        | Figure::Sequence(_) => {}
     }
 }
 

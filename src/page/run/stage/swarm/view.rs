@@ -16,7 +16,7 @@ use crate::platform::{self, AttributeObserver};
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::cuts::Cuts;
-use netsplit_draw::stage::drawing::Attention;
+use netsplit_draw::stage::drawing::{Attention, Painters};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::layout::action_bar::Anchor;
 use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
@@ -164,7 +164,7 @@ fn tooltip(props: &StageProps, svg: &NodeRef, grid: &Rc<Grid>, cuts: &Rc<Cuts>) 
         layout: Rc::new(Layout { size: props.size, scale: 1.0, ..Layout::default() }),
         cuts: cuts.clone(),
         attention: Attention { steps: props.reduced, ..Attention::default() },
-        figures: None,
+        painters: Painters::default(),
         grid: Some(grid.clone()),
     })
 }

@@ -13,7 +13,7 @@ use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::{labs, languages};
 use netsplit_draw::stage::cuts::Cuts;
-use netsplit_draw::stage::drawing::{Attention, DrawFigures};
+use netsplit_draw::stage::drawing::{Attention, Painters};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::primitives::geometry::Point;
 use netsplit_draw::stage::swarm::grid::Grid;
@@ -40,7 +40,7 @@ pub struct Scene {
     pub layout: Rc<Layout>,
     pub cuts: Rc<Cuts>,
     pub attention: Attention,
-    pub figures: Option<DrawFigures>,
+    pub painters: Painters,
     /// The places of the nodes, if they are a swarm.
     pub grid: Option<Rc<Grid>>,
 }

@@ -85,7 +85,7 @@ impl Tip {
         let marks = if let Some(grid) = &scene.grid {
             Marks::of_swarm(&stage, grid, glossary)
         } else {
-            drawing = stage.draw_with(scene.figures, LabelHistory::default());
+            drawing = stage.draw_with(scene.painters, LabelHistory::default());
             Marks::of_cards(&stage, &drawing, glossary)
         };
         let at = |point: Point, reach: f64| {
