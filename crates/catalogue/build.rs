@@ -151,7 +151,8 @@ fn lesson(file: &Path) -> Lesson {
 
 /// Returns the names of the downloads that need a source file's strings. A protocol's strings are downloaded
 /// with that protocol, but the home page (`catalogue`), its search box (`find`, `rules`) and the glossary (`words`)
-/// show some of them without loading the protocol. Only the exercises show its variants.
+/// show some of them without loading the protocol. Only the exercises show its variants, and only
+/// the tooltips its legend.
 ///
 /// If you move one of the folders below, update its pattern. Otherwise every page downloads its translations.
 fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
@@ -166,6 +167,7 @@ fn parts_with<'a>(file: &'a str, protocols: &BTreeSet<String>) -> Vec<&'a str> {
                 }
                 Some(FileKind::Start) => vec!["start"],
                 Some(FileKind::Glossary) => vec!["words"],
+                Some(FileKind::Legend) => vec!["explanations"],
                 Some(FileKind::Incidents) => vec!["incidents"],
                 Some(FileKind::Variants) => vec!["practice"],
                 // A small lab declares its rules in `mod.rs`.

@@ -26,7 +26,7 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
   );
 
   await page.mouse.move(...middle(await cell(2)));
-  await says(/not known to be committed.*A dashed entry turns solid when n1/);
+  await says(/not known to be committed.*n1 has stored this entry/);
   const box = await boxOf(tooltip);
   const room = await boxOf(stage(page));
   assert.ok(!overlap(box, await cell(2)), "the tooltip covers its mark");
@@ -39,7 +39,7 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
   // In an embed a tap kills a node, so the finger rests on it. Playwright can only tap.
   const [clientX, clientY] = middle(await cell(1));
   await node(page, "n1").dispatchEvent("pointerdown", { pointerType: "touch", clientX, clientY });
-  await says("A solid entry");
+  await says("n1 knows that this entry is committed");
   await page.getByRole("heading", { name: "Host" }).tap();
   await closes();
 

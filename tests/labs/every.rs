@@ -47,6 +47,10 @@ macro_rules! common_tests {
         tests_from! { explanations, $id:
             quick every_mark_has_an_explanation_that_fits_beside_it,
         }
+        tests_from! { legend, $id:
+            quick every_row_and_cell_has_a_sentence if all_files,
+            quick every_sentence_is_short_and_its_id_is_in_the_code,
+        }
         tests_from! { islands, $id:
             quick the_sides_of_any_partition_move_apart_and_return_after_healing if all_files,
         }

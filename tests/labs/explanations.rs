@@ -36,7 +36,8 @@ pub fn with_marks<T>(
     let moment = &player.moment();
     let picture = &with_sites(with_clocks(staged(moment), moment, light), moment);
     let stage = Stage { moment, picture, layout, cuts: &cuts, light, attention: Attention::default() };
-    check(&Marks::of_cards(&stage, &drawing, labs::words_of(player.lab())), layout)
+    let lab = player.lab();
+    check(&Marks::of_cards(&stage, &drawing, labs::words_of(lab), labs::legend_of(lab)), layout)
 }
 
 pub fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<String> {
@@ -50,11 +51,14 @@ pub fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<Strin
             }
         };
         let words = &explanation.words;
+        if words.is_only_title() {
+            continue;
+        }
         if std::env::var_os("NETSPLIT_EXPLANATIONS").is_some() {
             println!("{} | {} | {}", words.title, words.sentence, words.definitions.join(" "));
         }
-        if words.title.trim().is_empty() || !words.sentence.ends_with('.') {
-            wrong.push(format!("a title or a sentence is missing: {words:?}"));
+        if words.title.trim().is_empty() || !words.sentence.is_empty() && !words.sentence.ends_with('.') {
+            wrong.push(format!("a title or a full stop is missing: {words:?}"));
         }
         let place = explanation.place(TOOLTIP, size, layout, None);
         let mark = layout.on_screen(&explanation.area);
@@ -156,6 +160,20 @@ fn pointing_at_a_mark_finds_it_and_says_what_it_shows_now() {
             assert_eq!(card.words.title, format!("{name}: crashed"));
         },
     );
+}
+
+#[test]
+fn a_cell_is_explained_by_the_legend_and_a_mark_with_nothing_to_add_has_no_tooltip() {
+    let mut player = raft(&[]);
+    wait(&mut player, 2_000 * MS);
+    let check = |marks: &Marks, _: &Layout| {
+        let all: Vec<_> = marks.explain_all().flatten().collect();
+        assert!(all.iter().any(|it| it.words.sentence.starts_with("n1 knows that this entry is committed")));
+        assert!(all.iter().any(|it| it.words.is_only_title()), "a log has no sentence apart from its cells'");
+        let mut shown = all.iter().filter_map(|it| marks.at(it.area.middle(), 0.0));
+        assert!(shown.all(|it| !it.words.is_only_title()));
+    };
+    with_marks(&player, SIZES[0], &Highlights::default(), |_| {}, check);
 }
 
 #[test]

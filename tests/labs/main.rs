@@ -27,6 +27,7 @@ mod glossary;
 mod has;
 mod islands;
 mod languages;
+mod legend;
 mod lessons;
 mod live;
 mod motion;

@@ -33,7 +33,7 @@ fn key_words(part: &Part) -> Vec<&str> {
         Part::Cells { cells, .. } => first(cells),
         Part::Row(row) if row.value.is_empty() => first(&row.cells),
         Part::Row(row) => vec![&row.value],
-        Part::Value(text, _) | Part::Divider(text) => vec![text],
+        Part::Value(text, ..) | Part::Divider(text, _) => vec![text],
         Part::Note(note) => note.text.split(STOPWATCH).take(1).collect(),
         Part::Tally(votes) => vec![&votes.label],
         Part::Gauge(gauge) => vec![&gauge.label],

@@ -174,6 +174,7 @@ fn every_text_that_a_lab_declares_is_extracted_for_translation() {
         texts.extend(about.sentences().map(|template| template.text));
         texts.extend(lab.milestones().into_iter().map(|id| lab.milestone_name(id)));
         texts.extend(labs::words_of(lab).iter().flat_map(|(word, about)| [*word, *about]));
+        texts.extend(labs::legend_of(lab).iter().map(|(_, sentence)| *sentence));
         texts.extend(lab.params().flat_map(|param| [param.label, param.about]));
     }
     let missing: Vec<String> = texts

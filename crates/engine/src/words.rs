@@ -5,6 +5,9 @@ use netsplit_text::tr_as;
 /// A lab's terms, each with its definition.
 pub type Glossary = &'static [(&'static str, &'static str)];
 
+/// The kinds of row and cell on a lab's cards: each id with the sentence in its tooltip.
+pub type Legend = &'static [(&'static str, &'static str)];
+
 /// A span of text: either plain text or a glossary term.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Piece<'a> {

@@ -9,19 +9,20 @@ use std::fmt::Display;
 
 /// Returns the Rust items for a lab.
 pub fn compile_lab(lab: &LabText) -> String {
-    let glossary =
-        list(lab.glossary.iter().map(|(term, meaning)| format!("({}, {})", text(term), text(meaning))));
     format!(
         "pub static ABOUT: kit::About = {about};\n\
          pub const FIXED: kit::WrittenSettings = {fixed};\n\
          pub static VARIANTS: kit::Variants = {variants};\n\
          pub static GLOSSARY: &[kit::Word] = {glossary};\n\
+         pub static LEGEND: &[(&str, &str)] = {legend};\n\
          pub const SUMMARY: &str = {summary:?};\n\
          pub const CONTENTS: &str = {contents:?};\n\
          pub const PRODUCT: &str = {product:?};\n",
         about = about(lab),
         fixed = settings(&lab.about.fixed),
         variants = variants(lab),
+        glossary = pairs(&lab.glossary),
+        legend = pairs(&lab.legend),
         summary = format!("{}\n{}", lab.about.group.value, lab.about.hook.value),
         contents = contents(lab),
         product = lab.product.as_ref().map(product_card).unwrap_or_default(),
@@ -157,6 +158,10 @@ fn variants(lab: &LabText) -> String {
         list(safe),
         list(rules_off),
     )
+}
+
+fn pairs(pairs: &[(Text, Text)]) -> String {
+    list(pairs.iter().map(|(name, meaning)| format!("({}, {})", text(name), text(meaning))))
 }
 
 fn settings(settings: &[Setting]) -> String {

@@ -21,13 +21,15 @@ pub enum FileKind {
     Comparisons,
     Variants,
     Glossary,
+    /// A lab whose cards have only remarks needs no legend.
+    Legend,
     /// Only a lab with incidents has this file.
     Incidents,
     /// Only a lab that can stand in for a real product has this file.
     Product,
 }
 
-const NAMES: [(FileKind, &str); 9] = [
+const NAMES: [(FileKind, &str); 10] = [
     (FileKind::About, "about.md"),
     (FileKind::Start, "start.md"),
     (FileKind::Scenes, "scenes.md"),
@@ -35,6 +37,7 @@ const NAMES: [(FileKind, &str); 9] = [
     (FileKind::Comparisons, "comparisons.md"),
     (FileKind::Variants, "variants.md"),
     (FileKind::Glossary, "glossary.md"),
+    (FileKind::Legend, "legend.md"),
     (FileKind::Incidents, "incidents.md"),
     (FileKind::Product, "product.md"),
 ];
@@ -45,11 +48,11 @@ impl FileKind {
         NAMES.iter().find(|(_, name)| file.ends_with(name)).map(|(kind, _)| *kind)
     }
 
-    /// Labs that share a protocol also share its variants and its glossary.
+    /// Labs that share a protocol also share its variants, its glossary and its legend.
     pub(crate) fn path_in(self, lab: &LabFolder) -> PathBuf {
         let (_, name) = NAMES.iter().find(|(kind, _)| *kind == self).expect("every kind has a name");
         match self {
-            FileKind::Variants | FileKind::Glossary => lab.path.join(name),
+            FileKind::Variants | FileKind::Glossary | FileKind::Legend => lab.path.join(name),
             _ => lab.path.join(lab.own(name)),
         }
     }
@@ -66,7 +69,8 @@ pub fn all_files() -> BTreeSet<PathBuf> {
 
 /// Returns the files that the build can do without, but that the lab still needs before it is shipped.
 pub fn missing_files(lab: &LabFolder) -> Vec<PathBuf> {
-    let is_needed = |kind: &FileKind| !matches!(kind, FileKind::Incidents | FileKind::Product);
+    let is_needed =
+        |kind: &FileKind| !matches!(kind, FileKind::Legend | FileKind::Incidents | FileKind::Product);
     let kinds = NAMES.iter().map(|(kind, _)| *kind).filter(is_needed);
     let texts = kinds.map(|kind| kind.path_in(lab));
     texts

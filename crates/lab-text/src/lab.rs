@@ -26,6 +26,8 @@ pub struct LabText {
     pub(crate) has_pseudocode: bool,
     pub(crate) has_chapter: bool,
     pub(crate) glossary: Vec<(Text, Text)>,
+    /// Each kind of row and cell on the lab's cards, with the sentence in its tooltip.
+    pub(crate) legend: Vec<(Text, Text)>,
     pub incidents: Vec<Incident>,
     pub product: Option<Product>,
 }
@@ -119,6 +121,7 @@ impl LabText {
             has_pseudocode: lab.algorithm().exists(),
             has_chapter: lab.chapter().exists(),
             glossary: glossary(&file(FileKind::Glossary)?, &open(&root().join(SHARED_GLOSSARY))?)?,
+            legend: file(FileKind::Legend)?.items().map(definition).collect::<Result<_, _>>()?,
             incidents: Vec::new(),
             product: product(&file(FileKind::Product)?)?,
             about,

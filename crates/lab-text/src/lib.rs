@@ -1,5 +1,6 @@
 //! Reads the text files of a lab: its description, invitations, scenes, challenges, comparisons, variants, glossary,
-//! incidents and product. `docs/contributing/lab-text.md` describes the format, and says which step finds which mistake.
+//! legend, incidents and product. `docs/contributing/lab-text.md` describes the format, and says which step finds which
+//! mistake.
 //!
 //! The catalogue's build script compiles the text to Rust, so the page needs no parser for it.
 

@@ -45,7 +45,7 @@ pub fn translatable(kind: FileKind, document: &Document) -> Vec<Translatable> {
         for item in &section.items {
             match (kind, item.split_at_colon()) {
                 (FileKind::About, _) => add(item, Usage::Prose),
-                (FileKind::Variants, Some((_, text))) => add(&text, Usage::Prose),
+                (FileKind::Variants | FileKind::Legend, Some((_, text))) => add(&text, Usage::Prose),
                 (FileKind::Glossary, Some((term, definition))) => {
                     add(&term, Usage::Term);
                     add(&definition, Usage::Prose);

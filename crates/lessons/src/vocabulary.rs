@@ -343,7 +343,7 @@ fn trim_figure(figure: &mut Figure, keeps: &dyn Fn(&str) -> bool) {
 
 fn labels_of(part: &mut Part) -> Vec<&mut String> {
     match part {
-        Part::Value(text, _) | Part::Divider(text) => vec![text],
+        Part::Value(text, ..) | Part::Divider(text, _) => vec![text],
         Part::Log(log) => log.marks.iter_mut().map(|mark| &mut mark.label).collect(),
         Part::Tally(votes) => vec![&mut votes.label, &mut votes.short_label],
         _ => Vec::new(),

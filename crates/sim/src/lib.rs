@@ -51,7 +51,7 @@ pub use display::picture::{
     STOPWATCH, SequenceDiagram, Spacing, StoredKey, Votes,
 };
 pub use display::picture::{Branch, Inbox, LabelledArrow, OperationBar, StateTree};
-pub use display::picture::{IntervalBar, IntervalChart, Table};
+pub use display::picture::{IntervalBar, IntervalChart, LegendId, Table};
 pub use display::pseudocode::{ExecutedLine, Execution};
 pub use display::story::{ArityCheckedTemplate, SentencePart, StoryLine, StoryTemplate, placeholder_count};
 pub use display::value::{

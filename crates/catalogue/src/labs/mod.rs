@@ -31,6 +31,7 @@ use netsplit_consensus::{
 use netsplit_engine::extras::{Extra, LeftOut};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::ScenarioError;
+use netsplit_engine::words::Legend;
 use netsplit_kit::lab::{Variants, Word, WrittenSettings};
 use netsplit_membership::{coordination, detectors, elections, gossip, mutual_exclusion};
 use netsplit_replication::{
@@ -100,6 +101,12 @@ macro_rules! labs {
         pub fn variants(id: &str) -> Option<&'static Variants> {
             static VARIANTS: &[&Variants] = &[$(&compiled::$file::VARIANTS),+];
             cards().position(|card| card.id == id).map(|place| VARIANTS[place])
+        }
+
+        /// Returns a lab's legend. In the browser, the legends are loaded with the tooltips.
+        pub fn legend_of(lab: &Lab) -> Legend {
+            static LEGENDS: &[Legend] = &[$(compiled::$file::LEGEND),+];
+            cards().position(|card| card.id == lab.about.id).map_or(&[], |place| LEGENDS[place])
         }
 
         /// Every lab's glossary, in card order.

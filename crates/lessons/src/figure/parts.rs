@@ -121,7 +121,7 @@ fn kind_of_part(part: &Part) -> &'static str {
         Part::Cells { .. } | Part::Pieces(_) => "data",
         Part::Document { .. } => "text",
         Part::Row(_) | Part::Value(..) => "values",
-        Part::Note(_) | Part::Divider(_) => NOTES,
+        Part::Note(_) | Part::Divider(..) => NOTES,
         Part::Tags { .. } => "tags",
         Part::Table(_) => "table",
         Part::Tally(_) => VOTES,

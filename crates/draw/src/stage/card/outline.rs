@@ -152,7 +152,7 @@ fn held(cells: &[Cell]) -> Option<String> {
 
 fn fact(part: &Part, is_alone: bool) -> Option<String> {
     match part {
-        Part::Value(value, _) => Some(value.clone()),
+        Part::Value(value, ..) => Some(value.clone()),
         Part::Row(row) => row_fact(row, is_alone),
         Part::Log(log) => {
             // The line above a cell can say that it is another node's.

@@ -40,13 +40,13 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
                 matches!(earlier, Some(Part::Row(then)) if then.value != now.value && then.name == now.name);
             row(out, now, rect, has_changed);
         }
-        Part::Value(value, tone) => {
-            flash(out, rect, matches!(earlier, Some(Part::Value(then, _)) if then != value));
+        Part::Value(value, tone, _) => {
+            flash(out, rect, matches!(earlier, Some(Part::Value(then, ..)) if then != value));
             draw_value(out, value, ink(*tone, ""), rect);
         }
         Part::Note(words) => note(out, words, rect.widened(GAP), false, cx.time),
-        Part::Divider(name) if name.is_empty() => {}
-        Part::Divider(name) => {
+        Part::Divider(name, _) if name.is_empty() => {}
+        Part::Divider(name, _) => {
             let middle = rect.middle();
             let half = Point::new(rect.width / 2.0 + PADDING - HAIR, 0.0);
             let name = Font::SmallBold.fitted(name, rect.width - SPACE);

@@ -67,7 +67,7 @@ fn part_height(part: &Part, card: &Card) -> f64 {
         Part::Note(note) if note.has_two_lines => LONG_NOTE,
         Part::Note(note) if note.has_tally_height => ROW,
         Part::Note(_) | Part::Gauge(_) => NOTE,
-        Part::Pieces(_) | Part::Divider(_) => STRIP,
+        Part::Pieces(_) | Part::Divider(..) => STRIP,
         Part::ClockFace(_) => CLOCK_FACE,
         Part::VectorClock { names, entries, .. } => {
             clock_lines(entries.len(), f64::from(card.width)) as f64 * (clock_line_height(names) + 1.0)

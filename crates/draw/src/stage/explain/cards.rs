@@ -68,9 +68,7 @@ fn whole(card: &Card, state: Option<&NodeFrame>, cx: &Context) -> Words {
         return words;
     }
     let sentence = match (card.form, card.icon) {
-        _ if state.is_none() => {
-            t!("This card shows a part of the system's state, and isn't a node.").to_owned()
-        }
+        _ if state.is_none() => String::new(),
         (CardForm::Person, _) => {
             t!("{node} is a client: it uses the service, but doesn't provide it.", node)
         }
@@ -83,7 +81,7 @@ fn whole(card: &Card, state: Option<&NodeFrame>, cx: &Context) -> Words {
         (_, Icon::Tick) => {
             t!("The tick means that {node} has what counts here, such as the data or a lock.", node)
         }
-        _ => t!("{node} is running, and its card shows its current state.", node),
+        _ => String::new(),
     };
     let status = if card.form == CardForm::Disc { card.status.rsplit(" · ").next() } else { None };
     let status = status.unwrap_or(&card.status);

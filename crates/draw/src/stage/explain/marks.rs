@@ -16,7 +16,7 @@ pub const CARD: &str = "card";
 pub const PART: &str = "part";
 pub const TEXT: &str = "text";
 pub const TIMER: &str = "timer";
-pub const PADLOCK: &str = "padlock";
+const PADLOCK: &str = "padlock";
 pub const REQUEST: &str = "request";
 pub const REPLY: &str = "reply";
 pub const REJECTION: &str = "rejection";
@@ -211,7 +211,7 @@ fn of_card<'a>(id: CardId, card: &Card, drawn: &'a CardDrawing) -> Vec<Mark<'a>>
     let mut out = vec![Mark::new(layer, CARD, drawn.body)];
     let is_shown = |(nth, _): &&(usize, Rect)| match part_of(card, *nth) {
         Some(Part::Tags { tags, .. }) => !tags.is_empty(),
-        Some(Part::Divider(name)) => !name.is_empty(),
+        Some(Part::Divider(name, _)) => !name.is_empty(),
         _ => true,
     };
     for (nth, area) in drawn.parts.iter().filter(is_shown) {
@@ -234,14 +234,13 @@ fn is_covered(mark: &Mark, part: &Part) -> bool {
     match part {
         Part::Value(..)
         | Part::Note(_)
-        | Part::Divider(_)
+        | Part::Divider(..)
+        | Part::Table(_)
         | Part::Tally(_)
         | Part::Gauge(_)
         | Part::ClockFace(_) => true,
-        Part::Log(_) => false,
-        Part::Cells { .. } => mark.kind == TEXT && !mark.label().starts_with('+'),
-        Part::Row(_) => matches!(mark.kind, TEXT | "slot" | "locked"),
-        Part::Table(_) => mark.kind != PADLOCK,
+        Part::Log(_) | Part::Cells { .. } => false,
+        Part::Row(_) => matches!(mark.kind, TEXT | PADLOCK | "slot" | "locked"),
         Part::Document { .. } | Part::Tags { .. } | Part::Pieces(_) | Part::VectorClock { .. } => {
             mark.kind == TEXT
         }

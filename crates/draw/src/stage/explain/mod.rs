@@ -3,7 +3,8 @@
 //! A frame pays nothing for this. `marks` reads a finished [`Drawing`] back, and the other modules recognise each
 //! shape by its layer and its CSS class. A shape that none of them recognises fails `tests/labs/explanations.rs`.
 //!
-//! A sentence here has to be true in every lab that draws the mark. What a term means comes from the lab's glossary.
+//! A sentence here has to be true in every lab that draws the mark. What a row or a cell stands for comes from the
+//! lab's legend, and what a term means from its glossary.
 
 mod cards;
 mod figures;
@@ -22,7 +23,7 @@ use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::measures::{GAP, PADDING, SPACE};
 use super::swarm::grid::Grid;
 use marks::{Layer, Mark};
-use netsplit_engine::words::Glossary;
+use netsplit_engine::words::{Glossary, Legend};
 use netsplit_sim::{CardId, NodeId};
 use words::Context;
 pub use words::Words;
@@ -81,24 +82,32 @@ pub struct Marks<'a> {
     stage: Stage<'a>,
     layout: Layout,
     glossary: Glossary,
+    legend: Legend,
     all: Vec<Mark<'a>>,
 }
 
 impl<'a> Marks<'a> {
-    pub fn of_cards(stage: &Stage<'a>, drawing: &'a Drawing, glossary: Glossary) -> Self {
+    pub fn of_cards(stage: &Stage<'a>, drawing: &'a Drawing, glossary: Glossary, legend: Legend) -> Self {
         let layout = fitted_layout(stage.layout, stage.picture);
-        Marks { stage: *stage, layout, glossary, all: marks::of_cards(stage, drawing) }
+        Marks { stage: *stage, layout, glossary, legend, all: marks::of_cards(stage, drawing) }
     }
 
     pub fn of_swarm(stage: &Stage<'a>, grid: &Grid, glossary: Glossary) -> Self {
-        Marks { stage: *stage, layout: stage.layout.clone(), glossary, all: marks::of_swarm(stage, grid) }
+        Marks {
+            stage: *stage,
+            layout: stage.layout.clone(),
+            glossary,
+            legend: &[],
+            all: marks::of_swarm(stage, grid),
+        }
     }
 
-    /// Explains the mark at a point, or a small one within `reach` px of it.
+    /// Explains the mark at a point, or a small one within `reach` px of it, unless there is nothing to add to what it says.
     pub fn at(&self, point: Point, reach: f64) -> Option<Explanation> {
         let is_on_card = self.all.iter().any(|mark| mark.kind == marks::CARD && mark.distance(point) == 0.0);
         let visible = self.all.iter().rev().filter(|mark| !is_on_card || mark.layer.is_above_ground());
-        self.explain(cheapest(visible, |mark| mark.cost(point, reach))?, Some(point))
+        let mark = cheapest(visible, |mark| mark.cost(point, reach))?;
+        self.explain(mark, Some(point)).filter(|found| !found.words.is_only_title())
     }
 
     /// Explains the mark that was explained a frame ago, unless it has gone.
@@ -109,7 +118,8 @@ impl<'a> Marks<'a> {
             (mark.layer == earlier.layer && mark.family() == earlier.family && is_near)
                 .then(|| distance + mark.area.size().distance(earlier.area.size()))
         };
-        self.explain(cheapest(&self.all, cost)?, Some(earlier.anchors[1].middle()))
+        let now = self.explain(cheapest(&self.all, cost)?, Some(earlier.anchors[1].middle()))?;
+        (!now.words.is_only_title() || earlier.words.is_only_title()).then_some(now)
     }
 
     /// Explains a node's marks, starting with the node itself, and then all that belong to no node.
@@ -120,7 +130,9 @@ impl<'a> Marks<'a> {
             |mark: &Mark| matches!(mark.layer, Layer::Card(CardId(card)) if usize::from(card) < nodes);
         let mut tour: Vec<Explanation> = Vec::new();
         for mark in own.chain(self.all.iter().rev().filter(|mark| !is_of_node(mark))) {
-            let next = self.explain(mark, None);
+            // The node itself is always the first stop, because its tooltip tells the reader how to go on.
+            let is_first = tour.is_empty() && mark.kind == marks::CARD;
+            let next = self.explain(mark, None).filter(|next| is_first || !next.words.is_only_title());
             tour.extend(next.filter(|next| tour.iter().all(|known| known.words != next.words)));
         }
         tour
@@ -134,7 +146,7 @@ impl<'a> Marks<'a> {
 
     fn explain(&self, mark: &Mark, pointer: Option<Point>) -> Option<Explanation> {
         let stage = Stage { layout: &self.layout, ..self.stage };
-        let cx = Context { stage, glossary: self.glossary, marks: &self.all };
+        let cx = Context { stage, glossary: self.glossary, legend: self.legend, marks: &self.all };
         let words = match mark.layer {
             _ if mark.attribute("data-clock-of").is_some() => parts::added_clock(mark, &cx),
             _ if let Some(words) = sites::explain(mark, &cx) => Some(words),

@@ -1,55 +1,46 @@
-//! Explains the parts of a card's body, and the cells in them.
+//! Explains the parts of a card's body, and the cells in them. What they stand for is in the lab's legend.
 
-use super::marks::{Mark, PADLOCK, PART, TEXT};
+use super::marks::{Mark, PART, TEXT};
 use super::words::{Context, Words, titled};
 use crate::stage::card::{clock_error, duration, note_text};
 use crate::stage::content::clock_entries::ClockEntries;
-use netsplit_sim::{Cell, CellState, ClockDial, Gauge, Log, NodeId, Part, Row, Votes};
-use netsplit_text::{t, tn};
+use netsplit_sim::{Cell, CellState, ClockDial, Log, NodeId, Note, Part, Row, Votes};
+use netsplit_text::t;
 
 /// Explains a part of the card called `node`, or one of the marks in it.
 pub fn explain(part: &Part, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
     let time = cx.stage.moment.time_us;
-    let remark =
-        |text: &str| Words::quoting(text, t!("This remark describes {node} at the moment.", node), cx);
+    let quoting = |text: &str, id| Words::quoting(text, cx.sentence(id, None, node), cx);
+    let remark = |note: &Note| quoting(&note_text(note, time), note.legend);
+    let cells_before = || cx.count_before(mark, &|other| other.family() == "cell");
+    let nth_cell = |cells: &[Cell], nth: usize, row: Option<&Row>| {
+        cells.get(nth).map_or_else(|| Words::new(node, ""), |cell| loose_cell(cell, row, node, cx))
+    };
     Some(match (part, mark.family()) {
-        (_, PADLOCK) => Words::new(
-            t!("Padlock"),
-            t!("Something at {node} is locked or held back, and has to wait until it is released.", node),
-        ),
         (Part::Log(log), _) => in_log(log, node, mark, cx)?,
-        (Part::Cells { cells, .. }, "cell") => loose_cell(cells, "", node, mark, cx),
-        (Part::Row(row), "cell") => loose_cell(&row.cells, &row.name, node, mark, cx),
-        (Part::Cells { cells, .. }, PART | TEXT) => Words::new(
-            tn!(cells.len() as u64, "{n} item", "{n} items"),
-            t!("Each cell here is one piece of data at {node}.", node),
-        ),
-        (Part::Document { .. }, PART | "cell" | "entry") => document(node, mark),
+        (Part::Cells { cells, .. }, "cell") => nth_cell(cells, cells_before(), None),
+        // A cell's note is drawn right after the cell.
+        (Part::Cells { cells, .. }, TEXT) => nth_cell(cells, cells_before().saturating_sub(1), None),
+        (Part::Row(row), "cell") => nth_cell(&row.cells, cells_before(), Some(row)),
+        (Part::Cells { .. } | Part::Tags { .. }, PART) => Words::new(node, ""),
+        (Part::Document { stretches, .. }, PART | "cell" | "entry") => document(stretches, node, mark, cx),
         (Part::Row(own), PART) => row(own, node, cx),
-        (Part::Value(value, _), PART) => Words::quoting(
-            value,
-            t!("This is the current value at {node}, and it flashes when it changes.", node),
-            cx,
-        ),
-        (Part::Note(note), PART) => remark(&note_text(note, time)),
-        (Part::Tags { .. }, "soft") => remark(&mark.label()),
-        (Part::Tags { tags, .. }, PART) => {
-            remark(&tags.iter().map(|tag| note_text(tag, time)).collect::<Vec<_>>().join(" · "))
+        (Part::Value(text, _, id) | Part::Divider(text, id), PART) => quoting(text, id),
+        (Part::Note(note), PART) => remark(note),
+        (Part::Tags { tags, .. }, "soft") => {
+            let label = mark.label();
+            let nth = cx.count_before(mark, &|other| other.kind == mark.kind);
+            // A tag that is wrapped or cut short no longer has its own text.
+            tags.get(nth).filter(|tag| tag.text == label).map_or_else(|| quoting(&label, ""), remark)
         }
-        (Part::Divider(name), PART) => Words::quoting(
-            name,
-            t!("{node} is finished with the rows above this line, but not with those below it.", node),
-            cx,
-        ),
         (Part::Table(table), PART) => {
             let headings: Vec<&str> = table.columns.iter().map(|(heading, _)| heading.as_str()).collect();
-            Words::new(
-                headings.join(" · ").trim_start_matches(" · "),
-                t!("This table shows what {node} stores, with one record in each line.", node),
-            )
+            Words::new(headings.join(" · ").trim_start_matches(" · "), cx.sentence(table.legend, None, node))
         }
         (Part::Tally(votes), PART) => tally(votes, node, cx),
-        (Part::Gauge(own), PART) => gauge(own, time, cx),
+        (Part::Gauge(gauge), PART) => {
+            quoting(if gauge.label.is_empty() { t!("Progress") } else { &gauge.label }, gauge.legend)
+        }
         (Part::ClockFace(dial), PART) => clock_face(dial.as_ref(), node, time),
         (Part::Pieces(all), PART | "slot" | "solid" | "cell") => pieces(all, node, mark, cx),
         (Part::VectorClock { names, entries, .. }, "entry") => {
@@ -67,17 +58,7 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
         "cell" => {
             let index: Option<u64> = mark.attribute("data-index")?.parse().ok();
             let cell = log.cells.iter().find(|cell| cell.index == index)?;
-            let sentence = match cell.state {
-                CellState::Solid => t!("A solid entry is settled, as far as {node} knows.", node),
-                CellState::Pending => {
-                    t!("A dashed entry turns solid when {node} learns that it is settled.", node)
-                }
-                CellState::Lost => {
-                    t!("This entry is struck out because {node} has lost or deleted it.", node)
-                }
-                CellState::Missing => t!("{node} is missing this entry.", node),
-            };
-            Words::quoting(&cell_title(cell), sentence, cx)
+            Words::quoting(&cell_title(cell), cx.sentence(cell.legend, state_name(cell), node), cx)
         }
         "slot" => Words::new(t!("Empty slot"), t!("{node} has no entry at this position.", node)),
         TEXT if mark.attribute("data-indices").is_some() => Words::new(
@@ -93,16 +74,9 @@ fn in_log(log: &Log, node: &str, mark: &Mark, cx: &Context) -> Option<Words> {
             let named = log.marks.iter().find(|own| own.label == mark.label() && !own.label.is_empty());
             let label = &named.or(log.marks.get(nth))?.label;
             let title = if label.is_empty() { t!("Mark in the log") } else { label };
-            Words::new(
-                title,
-                t!("As far as {node} knows, this boundary has passed only the entries on its left.", node),
-            )
-            .defining(label, cx)
+            Words::new(title, "").defining(label, cx)
         }
-        PART => Words::new(
-            t!("The entries at {node}", node),
-            t!("Each cell is one entry, and their order runs from left to right."),
-        ),
+        PART => Words::new(node, ""),
         _ => return None,
     })
 }
@@ -115,43 +89,47 @@ pub fn cell_title(cell: &Cell) -> String {
     }
 }
 
-fn loose_cell(cells: &[Cell], row: &str, node: &str, mark: &Mark, cx: &Context) -> Words {
-    let cell = cells.get(cx.count_before(mark, &|other| other.family() == "cell"));
-    let note = cell.and_then(|cell| cell.note.as_ref()).map_or("", |note| note.text.as_str());
-    let title = titled(&cell.map_or_else(|| mark.label(), cell_title), note);
-    let title = titled(row, &title);
-    let sentence = match cell.map(|cell| cell.state).unwrap_or_default() {
-        CellState::Solid => t!("This cell is one item that {node} holds or keeps track of.", node),
-        CellState::Pending => {
-            t!("A dashed cell stands for something that isn't at {node} yet, or isn't settled.", node)
-        }
-        CellState::Lost => {
-            t!("This item is struck out because it is lost, or no longer counts at {node}.", node)
-        }
-        CellState::Missing => t!("A red cell marks something that is missing or blocked at {node}.", node),
-    };
+/// Returns what the legend calls a cell's state.
+fn state_name(cell: &Cell) -> Option<&'static str> {
+    match cell.state {
+        CellState::Solid => None,
+        CellState::Pending => Some("pending"),
+        CellState::Lost => Some("lost"),
+        CellState::Missing => Some("missing"),
+    }
+}
+
+fn loose_cell(cell: &Cell, row: Option<&Row>, node: &str, cx: &Context) -> Words {
+    let note = cell.note.as_ref().map_or("", |note| note.text.as_str());
+    let title = titled(row.map_or("", |row| &row.name), &titled(&cell_title(cell), note));
+    let id = row.filter(|_| cell.legend.is_empty()).map_or(cell.legend, |row| row.legend);
+    let sentence = cx.sentence(id, state_name(cell), node);
     Words::quoting(if title.is_empty() { t!("Empty slot") } else { &title }, sentence, cx)
 }
 
-fn document(node: &str, mark: &Mark) -> Words {
-    let sentence = if mark.has("open") {
-        t!("This gap is for text that hasn't reached {node} yet.", node)
+fn document(stretches: &[Cell], node: &str, mark: &Mark, cx: &Context) -> Words {
+    let state = if mark.has("open") {
+        CellState::Pending
     } else if mark.has("lost") {
-        t!("This text is deleted, but {node} still keeps a record of it.", node)
+        CellState::Lost
     } else {
-        t!("This is what {node} holds now, and the colours tell its pieces apart.", node)
+        CellState::Solid
     };
-    Words::new(titled(node, &mark.label()), sentence)
+    // Only a highlighted word has a mark of its own, so the whole part stands for the plain text.
+    let is_drawn = |cell: &Cell| match mark.texts.last() {
+        Some(word) => cell.hue.is_some() && cell.text.contains(word),
+        None => cell.hue.is_none(),
+    };
+    let named = stretches.iter().filter(|cell| !cell.legend.is_empty());
+    let stretch = named.min_by_key(|cell| (cell.state != state, !is_drawn(cell)));
+    let sentence = stretch.map(|cell| cx.sentence(cell.legend, state_name(cell), node));
+    Words::new(titled(node, &mark.label()), sentence.unwrap_or_default())
 }
 
 fn row(row: &Row, node: &str, cx: &Context) -> Words {
     let cells: Vec<&str> = row.cells.iter().map(|cell| cell.text.as_str()).collect();
     let value = format!("{} {} {}", cells.join(", "), row.value, row.suffix);
-    let sentence = if row.is_locked {
-        t!("This row of {node} is locked or held back at the moment.", node)
-    } else {
-        t!("This row shows one part of the current state of {node}.", node)
-    };
+    let sentence = cx.sentence(row.legend, row.is_locked.then_some("locked"), node);
     Words::quoting(&titled(&row.name, value.trim()), sentence, cx)
 }
 
@@ -173,17 +151,6 @@ fn tally(votes: &Votes, node: &str, cx: &Context) -> Words {
     };
     let numbers = t!("{yes} of {voters}", yes, voters);
     Words::quoting(if votes.label.is_empty() { &numbers } else { &votes.label }, sentence, cx)
-}
-
-fn gauge(gauge: &Gauge, time: f64, cx: &Context) -> Words {
-    let title = if gauge.label.is_empty() { t!("Progress") } else { &gauge.label };
-    let sentence = match gauge.running {
-        Some((_, end)) => {
-            t!("This bar fills as time passes, and is full in {time}.", time = duration(end as f64 - time))
-        }
-        None => t!("This bar shows a share of a whole, which is {share}% now.", share = gauge.filled / 10),
-    };
-    Words::new(title, sentence).defining(&gauge.label, cx)
 }
 
 fn clock_face(dial: Option<&ClockDial>, node: &str, time: f64) -> Words {

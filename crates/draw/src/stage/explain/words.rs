@@ -4,9 +4,9 @@ use super::marks::Mark;
 use crate::describe;
 use crate::stage::drawing::Stage;
 use crate::stage::primitives::geometry::{Point, cheapest};
-use netsplit_engine::words::{Glossary, Piece, head, split_at_terms};
-use netsplit_sim::CardId;
-use netsplit_text::tr;
+use netsplit_engine::words::{Glossary, Legend, Piece, head, split_at_terms};
+use netsplit_sim::{CardId, LegendId};
+use netsplit_text::{fill, tr};
 
 /// Terms that explain nothing about a mark that merely mentions them.
 const COMMON: [&str; 5] = ["client", "message", "node", "process", "server"];
@@ -15,6 +15,7 @@ const COMMON: [&str; 5] = ["client", "message", "node", "process", "server"];
 pub struct Words {
     /// What the mark is, or what it says.
     pub title: String,
+    /// Empty if the mark explains itself, or is somebody else's.
     pub sentence: String,
     /// Terms on the mark, each with its definition in the lab's glossary.
     pub definitions: Vec<String>,
@@ -23,6 +24,11 @@ pub struct Words {
 impl Words {
     pub(super) fn new(title: impl Into<String>, sentence: impl Into<String>) -> Self {
         Words { title: title.into(), sentence: sentence.into(), definitions: Vec::new() }
+    }
+
+    /// Returns whether the words only repeat what the mark says.
+    pub fn is_only_title(&self) -> bool {
+        self.sentence.is_empty() && self.definitions.is_empty()
     }
 
     /// Adds the definition of the longest glossary term in `text`, if it has one.
@@ -50,6 +56,7 @@ impl Words {
 pub struct Context<'a> {
     pub stage: Stage<'a>,
     pub glossary: Glossary,
+    pub legend: Legend,
     pub marks: &'a [Mark<'a>],
 }
 
@@ -60,6 +67,14 @@ impl Context<'_> {
         let title = self.stage.picture.cards.get(card.index()).map(|card| card.title.clone());
         let usual = || describe::name(self.stage.moment.names.titles, card.index().into()).to_owned();
         title.unwrap_or_else(usual)
+    }
+
+    /// Returns the lab's sentence about a kind of part on the card called `node`, or an empty one. The legend can have
+    /// a sentence of its own for a state, as in `entry (pending)`.
+    pub fn sentence(&self, id: LegendId, state: Option<&str>, node: &str) -> String {
+        let find = |id: &str| self.legend.iter().find(|(own, _)| *own == id);
+        let found = state.and_then(|state| find(&format!("{id} ({state})"))).or_else(|| find(id));
+        found.map(|(_, sentence)| fill(tr(sentence), &[("node", &node)])).unwrap_or_default()
     }
 
     /// Returns the card at which a line ends.

@@ -210,7 +210,7 @@ impl Looks<'_> {
             "cells" => Part::Cells { cells: parts::cells(&field)?, lines: lines(1) },
             "document" => Part::Document { stretches: parts::document(&field)?, lines: lines(2) },
             "value" => {
-                parts::words(&field, TEXT_CHARS_MAX).map(|words| Part::Value(words.text, words.tone))?
+                parts::words(&field, TEXT_CHARS_MAX).map(|words| Part::Value(words.text, words.tone, ""))?
             }
             "note" => self.note(name, &field)?,
             "tags" => Part::Tags { tags: parts::tags(&field)?, lines: lines(1) },
@@ -219,7 +219,7 @@ impl Looks<'_> {
                 let reading = self.node.zip(field.present());
                 Part::ClockFace(reading.map(|(node, field)| dial(node, &field, world)).transpose()?)
             }
-            "divider" => Part::Divider(parts::words(&field, NAME_CHARS_MAX)?.text),
+            "divider" => Part::Divider(parts::words(&field, NAME_CHARS_MAX)?.text, ""),
             "pieces" => parts::pieces(&field)?,
             "table" => parts::table(&field)?,
             "vectorClock" => {

@@ -130,6 +130,7 @@ pub fn cell(field: &Field) -> Result<Cell, Mistake> {
         note: extra("note").map(|note| words(&note, CELL_CHARS_MAX)).transpose()?,
         details: if text == details { String::new() } else { details },
         text,
+        legend: "",
     })
 }
 
@@ -228,7 +229,7 @@ pub fn gauge(field: &Field) -> Result<Part, Mistake> {
     };
     let filled = (share.clamp(0.0, 1.0) * 1_000.0) as u32;
     let label = field.get("label").text(NAME_CHARS_MAX);
-    Ok(Part::Gauge(Gauge { filled, running, hue: colour(field)?.filter(|hue| *hue > 0), label }))
+    Ok(Part::Gauge(Gauge { filled, running, hue: colour(field)?.filter(|hue| *hue > 0), label, legend: "" }))
 }
 
 pub fn pieces(field: &Field) -> Result<Part, Mistake> {
@@ -252,7 +253,7 @@ pub fn table(field: &Field) -> Result<Part, Mistake> {
             lock = lock.or(cell.has("locked").then_some((line, column)));
         }
     }
-    Ok(Part::Table(Table { columns, lines, lock }))
+    Ok(Part::Table(Table { columns, lines, lock, legend: "" }))
 }
 
 /// Reads a vector clock, given as an array or as an object with an entry for some of the nodes in `names`.

@@ -25,7 +25,7 @@ pub use figure::{BlockNote, Figure, LabelledArrow, RivalBlocks};
 pub use hash_ring::{Finger, FingerTable, HashRing, RingNode, StoredKey};
 pub use history::OperationBar;
 pub use intervals::{IntervalBar, IntervalChart};
-pub use part::{Cell, CellState, Gauge, Log, LogMark, Note, Part, Row, STOPWATCH, Votes};
+pub use part::{Cell, CellState, Gauge, LegendId, Log, LogMark, Note, Part, Row, STOPWATCH, Votes};
 pub use plot::{Plot, PlotAxis, PlotCurve};
 pub use sequence::{Inbox, PhaseBand, SequenceDiagram};
 pub use state_tree::{Branch, StateTree};

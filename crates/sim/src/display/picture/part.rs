@@ -3,6 +3,10 @@
 use crate::{ClockDial, Micros, NodeId, NodeSet, Tone};
 use netsplit_text::t;
 
+/// Says what kind of thing a part or a cell is. Its tooltip is the sentence with this id in the lab's `legend.md`.
+/// An empty id has no sentence.
+pub type LegendId = &'static str;
+
 /// One line or block in a card. Its height depends only on its kind and on any `lines` that it asks for.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Part {
@@ -20,10 +24,10 @@ pub enum Part {
     },
     Row(Row),
     /// One value in large type. It flashes when it changes.
-    Value(String, Option<Tone>),
+    Value(String, Option<Tone>, LegendId),
     Note(Note),
     /// A named line across the card, such as a watermark. It can change places with the other parts.
-    Divider(String),
+    Divider(String, LegendId),
     /// Short facts, each in its own outline. Those that don't fit in `lines` are counted.
     Tags {
         tags: Vec<Note>,
@@ -50,8 +54,8 @@ impl Part {
     /// Returns whether the part is an empty row, value, note or document, which only keeps room for later.
     pub fn is_blank(&self) -> bool {
         match self {
-            Part::Row(row) => *row == Row { is_large: row.is_large, ..Row::default() },
-            Part::Value(text, _) | Part::Note(Note { text, .. }) => text.is_empty(),
+            Part::Row(row) => *row == Row { is_large: row.is_large, legend: row.legend, ..Row::default() },
+            Part::Value(text, ..) | Part::Note(Note { text, .. }) => text.is_empty(),
             Part::Document { stretches, .. } => stretches.is_empty(),
             _ => false,
         }
@@ -108,11 +112,19 @@ pub struct Cell {
     pub note: Option<Note>,
     /// The title of the cell's tooltip, if its own text is an abbreviation. The tooltip defines a glossary term in it.
     pub details: String,
+    /// If this is empty, a cell in a row shares the row's sentence.
+    pub legend: LegendId,
 }
 
 impl Cell {
     pub fn new(text: impl Into<String>, hue: u64) -> Self {
         Cell { text: text.into(), hue: Some(hue), ..Cell::default() }
+    }
+
+    /// Names the cell's sentence in the lab's legend.
+    #[must_use]
+    pub fn legend(self, legend: LegendId) -> Self {
+        Cell { legend, ..self }
     }
 }
 
@@ -145,11 +157,18 @@ pub struct Row {
     pub is_locked: bool,
     /// Whether this is the card's main fact, in large type.
     pub is_large: bool,
+    pub legend: LegendId,
 }
 
 impl Row {
     pub fn new(name: impl Into<String>, value: impl Into<String>) -> Self {
         Row { name: name.into(), value: value.into(), ..Row::default() }
+    }
+
+    /// Names the row's sentence in the lab's legend.
+    #[must_use]
+    pub fn legend(self, legend: LegendId) -> Self {
+        Row { legend, ..self }
     }
 }
 
@@ -171,6 +190,8 @@ pub struct Note {
     pub has_two_lines: bool,
     /// Whether the note is as high as a tally, so that one can replace the other.
     pub has_tally_height: bool,
+    /// Empty for a remark that explains itself.
+    pub legend: LegendId,
 }
 
 impl Note {
@@ -185,6 +206,12 @@ impl Note {
     /// Returns the note as a part that takes turns with a tally.
     pub fn in_place_of_tally(self) -> Part {
         Part::Note(Note { has_tally_height: true, ..self })
+    }
+
+    /// Names the note's sentence in the lab's legend.
+    #[must_use]
+    pub fn legend(self, legend: LegendId) -> Self {
+        Note { legend, ..self }
     }
 }
 
@@ -244,4 +271,5 @@ pub struct Gauge {
     pub hue: Option<u64>,
     /// A few words after the bar.
     pub label: String,
+    pub legend: LegendId,
 }

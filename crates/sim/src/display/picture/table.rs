@@ -1,6 +1,6 @@
 //! Tables in a card.
 
-use super::Note;
+use super::{LegendId, Note};
 
 /// A line of headings above a fixed number of lines.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -11,4 +11,5 @@ pub struct Table {
     pub lines: Vec<Vec<Note>>,
     /// The line and the column of a cell that shows a padlock. Its whole line is tinted.
     pub lock: Option<(usize, usize)>,
+    pub legend: LegendId,
 }

@@ -60,7 +60,9 @@ impl Tip {
                         </svg>
                         <div ref={&self.tooltip} role="tooltip" class="tip open">
                             <div><b>{ &shown.words.title }</b></div>
-                            <div>{ &shown.words.sentence }</div>
+                            if !shown.words.sentence.is_empty() {
+                                <div>{ &shown.words.sentence }</div>
+                            }
                             { for shown.words.definitions.iter().map(String::as_str).map(definition_view) }
                             if self.stop == Some(0) {
                                 <div>{ t!("Press I for the next mark.") }</div>
@@ -86,7 +88,7 @@ impl Tip {
             Marks::of_swarm(&stage, grid, glossary)
         } else {
             drawing = stage.draw_with(scene.painters, LabelHistory::default());
-            Marks::of_cards(&stage, &drawing, glossary)
+            Marks::of_cards(&stage, &drawing, glossary, labs::legend_of(player.lab()))
         };
         let at = |point: Point, reach: f64| {
             marks.at((point - layout.origin) * (1.0 / layout.scale), reach / layout.scale)
