@@ -42,7 +42,7 @@ impl LogDisplay<'_> {
 /// Returns the cell for the update at `index` in a log.
 pub fn cell(entry: &Entry<Update>, index: u64, hue: u64) -> Cell {
     let text = entry.command.to_string();
-    Cell { index: Some(index), details: text.clone(), ..Cell::new(text, hue) }
+    Cell { index: Some(index), details: text.clone(), ..Cell::new(text, hue).legend("update") }
 }
 
 /// Builds a panel with one row per server and one column per update. The servers must be the first nodes of

@@ -137,7 +137,10 @@ fn card(world: &World, process: NodeId) -> Card {
     let round =
         if has_joined { t!("round {round}", round = shown_round(disk)) } else { t!("not joined").to_owned() };
     let parts = vec![
-        Part::Document { stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1)], lines: 1 },
+        Part::Document {
+            stretches: vec![Cell::new(text.replace(' ', "\u{a0}"), value + 1).legend("value")],
+            lines: 1,
+        },
         Part::Note(Note::new(round)),
     ];
     let card = world.card(process);

@@ -85,7 +85,8 @@ fn decision(world: &World, node: NodeId) -> (&'static str, Option<Tone>) {
 
 fn card(world: &World, node: NodeId) -> Card {
     let (text, tone) = decision(world, node);
-    let mut parts = vec![Part::Value(text.to_owned(), tone)];
+    let mut parts =
+        vec![Part::Value(text.to_owned(), tone, if node == COMMANDER { "order" } else { "decision" })];
     if node == COMMANDER {
         parts.push(Part::Note(next_order(world).unwrap_or_default()));
     } else {
@@ -132,7 +133,7 @@ fn reasons(general: &General, me: NodeId, config: &Config) -> [Row; 2] {
             return tally(&reports.map(|(_, plan)| *plan).chain(default).collect::<Vec<_>>());
         }
     };
-    [Row::new(reason, ""), Row::default()]
+    [Row::new(reason, "").legend("reason"), Row::default()]
 }
 
 /// Accounts for the votes to retreat that no arrow explains.
@@ -149,6 +150,6 @@ fn has_missed_order(general: &General) -> bool {
 fn tally(all: &[Plan]) -> [Row; 2] {
     [Plan::Attack, Plan::Retreat].map(|plan| {
         let votes = all.iter().filter(|vote| **vote == plan).count() as u64;
-        Row::new(tr(plan.word()), tn!(votes, "{votes} vote", "{votes} votes", votes))
+        Row::new(tr(plan.word()), tn!(votes, "{votes} vote", "{votes} votes", votes)).legend("votes")
     })
 }

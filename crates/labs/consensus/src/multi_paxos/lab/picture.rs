@@ -167,7 +167,13 @@ fn slot_cell(disk: &Disk, slot: u64, is_executed: bool) -> Cell {
         (None, Some(entry)) => (entry, t!("accepted"), None),
         (None, None) => {
             let text = t!("gap").to_owned();
-            return Cell { text, state: CellState::Missing, index: Some(slot), ..Cell::default() };
+            return Cell {
+                text,
+                state: CellState::Missing,
+                index: Some(slot),
+                legend: "gap",
+                ..Cell::default()
+            };
         }
     };
     Cell {
@@ -177,6 +183,7 @@ fn slot_cell(disk: &Disk, slot: u64, is_executed: bool) -> Cell {
         details: format!("{}: {word}", t!("slot {slot}", slot)),
         text: entry.command.to_string(),
         index: Some(slot),
+        legend: if hue == Some(GREEN) { "executed" } else { "slot" },
         ..Cell::default()
     }
 }

@@ -59,8 +59,8 @@ fn cell(world: &World, value: &str) -> Cell {
     Cell { text: value.to_owned(), hue, ..Cell::default() }
 }
 
-fn value_row(name: &str, cell: Cell) -> Part {
-    Part::Row(Row { cells: vec![cell], ..Row::new(name, "") })
+fn value_row(name: &str, cell: Cell, legend: &'static str) -> Part {
+    Part::Row(Row { cells: vec![cell], ..Row::new(name, "").legend(legend) })
 }
 
 pub fn step<'a>(world: &World<'a>, proposer: NodeId) -> &'a Step {
@@ -96,13 +96,15 @@ fn proposer_card(world: &World, node: NodeId) -> Card {
     let parts = match proposal {
         // A compact card shows only its first part.
         Some(proposal) if *proposal.v != *wish => vec![
-            value_row(t!("must use"), cell(world, &proposal.v)),
-            value_row(t!("wanted"), Cell { state: CellState::Lost, ..own }),
+            value_row(t!("must use"), cell(world, &proposal.v), "adopted"),
+            value_row(t!("wanted"), Cell { state: CellState::Lost, ..own }, "wish"),
             progress,
         ],
-        _ if matches!(step, Step::Done(_)) => vec![value_row(t!("chosen"), own), progress, blank()],
-        _ if world.node(node).state.is_none() => vec![value_row(t!("wanted"), own), progress, blank()],
-        _ => vec![value_row(t!("wants"), own), progress, blank()],
+        _ if matches!(step, Step::Done(_)) => vec![value_row(t!("chosen"), own, "chosen"), progress, blank()],
+        _ if world.node(node).state.is_none() => {
+            vec![value_row(t!("wanted"), own, "wish"), progress, blank()]
+        }
+        _ => vec![value_row(t!("wants"), own, "wish"), progress, blank()],
     };
 
     let card = world.card(node);
@@ -137,9 +139,12 @@ fn acceptor_card(world: &World, node: NodeId) -> Card {
         width: 113,
         parts: vec![
             // A compact card shows only its first part.
-            value_row("", value),
-            Part::Row(Row::new(t!("accepted"), number(accepted.as_ref().map_or(0, |accepted| accepted.n)))),
-            Part::Row(Row::new(t!("promised"), number(*max_bal))),
+            value_row("", value, "accepted-value"),
+            Part::Row(
+                Row::new(t!("accepted"), number(accepted.as_ref().map_or(0, |accepted| accepted.n)))
+                    .legend("accepted"),
+            ),
+            Part::Row(Row::new(t!("promised"), number(*max_bal)).legend("promised")),
         ],
         ..world.card(node)
     }
@@ -147,8 +152,8 @@ fn acceptor_card(world: &World, node: NodeId) -> Card {
 
 fn learner_card(world: &World, node: NodeId) -> Card {
     let learned = match &world.node(node).disk.learned {
-        Some(proposal) => value_row(t!("learned"), cell(world, &proposal.v)),
-        None => Part::Row(Row::new(t!("learned"), t!("not yet"))),
+        Some(proposal) => value_row(t!("learned"), cell(world, &proposal.v), "learned"),
+        None => Part::Row(Row::new(t!("learned"), t!("not yet")).legend("learned")),
     };
     Card {
         form: CardForm::Box,

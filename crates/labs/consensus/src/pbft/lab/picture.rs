@@ -210,7 +210,7 @@ fn water_marks(disk: &Disk, config: &Config) -> [Note; 2] {
         (Some(number), _) => t!("log: {number}", number),
         _ => t!("log: empty").to_owned(),
     };
-    [Note::toned(marks, Tone::Follow), Note::new(log)]
+    [Note::toned(marks, Tone::Follow).legend("water-marks"), Note::new(log).legend("log")]
 }
 
 /// Says how far a replica has come with the next request, or else which request it executed last.

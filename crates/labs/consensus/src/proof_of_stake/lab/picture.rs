@@ -79,6 +79,7 @@ fn conduct(world: &World, node: NodeId, stake: u64, is_offence_drawn: bool) -> N
             from = vote.source_height * spacing,
             to = vote.target_height * spacing
         ))
+        .legend("vote")
     } else {
         Note::new(t!("no vote yet"))
     }
@@ -94,7 +95,10 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         status: String::new(),
         tone: Some(Tone::Follow),
         width: 136,
-        parts: vec![Part::Gauge(Gauge { filled, label, ..Gauge::default() }), Part::Note(conduct)],
+        parts: vec![
+            Part::Gauge(Gauge { filled, label, legend: "stake", ..Gauge::default() }),
+            Part::Note(conduct),
+        ],
         ..world.card(node)
     }
 }

@@ -83,7 +83,13 @@ fn miner_card(world: &World, node: NodeId) -> Card {
         tone: Some(Tone::Follow),
         width: 100,
         parts: vec![
-            Part::Gauge(Gauge { filled: (share / 10) as u32, hue, label, running: None }),
+            Part::Gauge(Gauge {
+                filled: (share / 10) as u32,
+                hue,
+                label,
+                running: None,
+                legend: "hash-rate",
+            }),
             Part::Note(conduct),
         ],
         ..world.card(node)

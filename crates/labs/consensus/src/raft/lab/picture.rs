@@ -160,6 +160,7 @@ fn log_cells(disk: &Disk, commit_index: u64) -> Vec<Cell> {
             above: format!("T{}", snapshot.last_included_term),
             index: Some(discarded),
             details: t!("snapshot up to {index}", index = discarded),
+            legend: "snapshot",
             ..Cell::default()
         });
     }
@@ -184,7 +185,7 @@ fn cell(entry: &Entry, index: u64, commit_index: u64) -> Cell {
         LogCommand::Noop => t!("noop").to_owned(),
         command @ LogCommand::Op { .. } => command.to_string(),
     };
-    Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term) }
+    Cell { above: epoch, state, index: Some(index), details, ..Cell::new(text, entry.term).legend("entry") }
 }
 
 /// Returns a remark about anything unusual, or else a candidate's votes or the copies of a leader's `newest`
@@ -199,13 +200,19 @@ fn progress(world: &World, server: &Server, configuration: Configuration, newest
             return tally(all, *votes, *votes, |yes| tn!(yes, "{n} pre-vote", "{n} pre-votes"));
         }
         Role::Leader(leader) if lacks_replies(world, server.me, leader) => {
-            Row { tone: Some(Tone::Bad), ..Row::new("", t!("too few servers reply")) }
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("too few servers reply")).legend("no-majority") }
         }
-        Role::Leader(LeaderState { transfer: Some(_), .. }) => Row::new(t!("handing over"), ""),
-        Role::Leader(LeaderState { change: Some(_), .. }) => Row::new(t!("changing members"), ""),
-        _ if configuration.learners.contains(server.me) => Row::new(t!("doesn't vote"), ""),
-        _ if !configuration.contains(server.me) => Row::new(t!("not a member"), ""),
-        Role::Leader(_) if configuration.next.is_some() => Row::new(t!("joint consensus"), ""),
+        Role::Leader(LeaderState { transfer: Some(_), .. }) => {
+            Row::new(t!("handing over"), "").legend("transfer")
+        }
+        Role::Leader(LeaderState { change: Some(_), .. }) => {
+            Row::new(t!("changing members"), "").legend("change")
+        }
+        _ if configuration.learners.contains(server.me) => Row::new(t!("doesn't vote"), "").legend("learner"),
+        _ if !configuration.contains(server.me) => Row::new(t!("not a member"), "").legend("outsider"),
+        Role::Leader(_) if configuration.next.is_some() => {
+            Row::new(t!("joint consensus"), "").legend("joint")
+        }
         // A majority from before it was replaced would make a stale leader look healthy.
         Role::Leader(_)
             if newest.is_some_and(|cell| cell.state == CellState::Solid)

@@ -94,9 +94,11 @@ fn activity(world: &World, node: NodeId, member: &Member) -> Part {
             ));
         }
         (Role::Primary { .. }, _) if world.config.copies_needed() == world.config.write_majority() => {
-            Note::new("w: majority")
+            Note::new("w: majority").legend("write-concern")
         }
-        (Role::Primary { .. }, _) => Note::new(format!("w: {}", world.config.copies_needed())),
+        (Role::Primary { .. }, _) => {
+            Note::new(format!("w: {}", world.config.copies_needed())).legend("write-concern")
+        }
         (Role::Candidate { is_dry_run, votes }, _) => {
             let words = |yes| {
                 if *is_dry_run {
@@ -121,7 +123,11 @@ pub fn entry_text(entry: &OplogEntry) -> String {
 }
 
 fn cell(entry: &OplogEntry, index: u64) -> Cell {
-    Cell { above: format!("T{}", entry.term), index: Some(index), ..Cell::new(entry_text(entry), entry.term) }
+    Cell {
+        above: format!("T{}", entry.term),
+        index: Some(index),
+        ..Cell::new(entry_text(entry), entry.term).legend("entry")
+    }
 }
 
 pub fn payload(message: &Message, to: NodeId, world: &World) -> PayloadContent {

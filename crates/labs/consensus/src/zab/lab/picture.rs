@@ -109,19 +109,21 @@ fn cell(transaction: &Transaction, index: u64) -> Cell {
         above: zxid.to_string().replace(' ', ""),
         index: Some(index),
         details: format!("zxid {zxid}: {change}"),
-        ..Cell::new(change, zxid.epoch)
+        ..Cell::new(change, zxid.epoch).legend("transaction")
     }
 }
 
 /// Returns a server's vote, a leader's quorum, or a follower's latest write.
 fn progress(world: &World, server: &Server) -> Part {
     Part::Row(match &server.phase {
-        Phase::Election(election) => Row::new(t!("votes for"), world.title(election.vote.leader)),
+        Phase::Election(election) => {
+            Row::new(t!("votes for"), world.title(election.vote.leader)).legend("vote")
+        }
         Phase::Leading(_) if !reaches_majority(world, server.me) => {
-            Row { tone: Some(Tone::Bad), ..Row::new("", t!("can't reach a majority")) }
+            Row { tone: Some(Tone::Bad), ..Row::new("", t!("can't reach a majority")).legend("no-majority") }
         }
         Phase::Leading(leader) => return quorum(world, server, leader),
-        Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), ""),
+        Phase::Following { step: Step::Lost, .. } => Row::new(t!("connection lost"), "").legend("lost"),
         Phase::Following { .. } => latest_write(world, server).unwrap_or_default(),
     })
 }
@@ -132,7 +134,9 @@ fn latest_write(world: &World, server: &Server) -> Option<Row> {
     let write = (1..=server.delivered)
         .rev()
         .find_map(|index| history.get(index)?.command.op.as_ref().filter(|op| !op.is_placeholder))?;
-    Some(Row::new(t!("delivered"), format!("{} = {}", write.key, write.value.as_deref()?)))
+    Some(
+        Row::new(t!("delivered"), format!("{} = {}", write.key, write.value.as_deref()?)).legend("delivered"),
+    )
 }
 
 /// Returns the replies that a leader is counting in its current phase.
@@ -154,7 +158,7 @@ fn quorum(world: &World, server: &Server, leader: &LeaderState) -> Part {
         Step::Broadcast if last == 0 => Part::Row(Row::default()),
         // Old ACKs would suggest a quorum that the leader might no longer have.
         Step::Broadcast if last == server.delivered => {
-            Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()))
+            Part::Row(Row::new(t!("committed zxid"), disk.last_zxid().to_string()).legend("committed"))
         }
         Step::Broadcast => {
             count(&|backup| backup.accepted >= Some(last), |yes| tn!(yes, "{n} ACK", "{n} ACKs"))

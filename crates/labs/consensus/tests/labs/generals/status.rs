@@ -14,7 +14,7 @@ use netsplit_test_kit::status::{
 fn cards(world: &dyn Sim) -> Vec<(NodeId, String)> {
     let picture = world.picture().expect("the generals have a picture");
     let text = |node: NodeId| match &picture.cards[node.index()].parts[0] {
-        Part::Value(text, _) => (node, text.clone()),
+        Part::Value(text, ..) => (node, text.clone()),
         _ => panic!("a card begins with the general's plan"),
     };
     all_running(world).into_iter().map(text).collect()

@@ -123,7 +123,7 @@ fn watches(world: &World) -> Vec<LabelledArrow> {
 
 fn root_card(world: &World) -> Card {
     let path = if world.config.recipe == Recipe::Configuration { "/config" } else { "/lock" };
-    let parts = vec![Part::Value(path.to_owned(), None)];
+    let parts = vec![Part::Value(path.to_owned(), None, "parent")];
     // The parent spans its children, so that their links to it are short.
     let width = (WIDTH + 10) * world.config.clients as u16;
     Card { status: t!("ensemble").to_owned(), width, parts, ..world.card(world.config.service()) }
@@ -132,7 +132,12 @@ fn root_card(world: &World) -> Card {
 /// Shows the oldest znode in a place. A client has a second one only while its previous session lingers.
 fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
     let sheet = |tone, parts| Card { form: CardForm::Sheet, tone, width: WIDTH, parts, ..Card::default() };
-    let value = |text: String| Part::Value(text, None);
+    let legend = match world.config.recipe {
+        Recipe::QueuedLock => "sequential",
+        Recipe::SimpleLock => "lock",
+        Recipe::Configuration => "configuration",
+    };
+    let value = |text: String| Part::Value(text, None, legend);
     let is_configuration = world.config.recipe == Recipe::Configuration;
     let Some((path, znode)) = znodes.first() else {
         let mut parts = vec![value("–".to_owned()), Part::Note(Note::new(t!("no znode")))];

@@ -63,7 +63,7 @@ fn opinion(name: String, peer: &Peer) -> Row {
         Opinion::Trusted => (t!("avoided"), Tone::Lead),
         Opinion::Suspected | Opinion::Failed => (tr(word(peer.opinion)), Tone::Bad),
     };
-    Row { tone: Some(tone), ..Row::new(name, value) }
+    Row { tone: Some(tone), ..Row::new(name, value).legend("opinion") }
 }
 
 /// Names the peer that a member trusts least.

@@ -105,6 +105,7 @@ fn printer(world: &World) -> Card {
     let progress = Gauge {
         running: job.map(|(_, timer)| (timer.due.saturating_sub(timer.whole), timer.due)),
         hue: job.map(|(process, _)| hue(process)),
+        legend: "job",
         ..Gauge::default()
     };
     Card {
@@ -112,7 +113,10 @@ fn printer(world: &World) -> Card {
         title: t!("Critical section").to_owned(),
         tone,
         width: 148,
-        parts: vec![Part::Row(Row { tone, is_large: true, ..user }), Part::Gauge(progress)],
+        parts: vec![
+            Part::Row(Row { tone, is_large: true, legend: "printer", ..user }),
+            Part::Gauge(progress),
+        ],
         ..Card::default()
     }
 }
@@ -123,7 +127,10 @@ fn card(world: &World, me: NodeId) -> Card {
     let process = world.node(me).state.unwrap_or(&crashed);
     let holder = process.granted.map_or_else(|| "–".to_owned(), |request| short_title(request.process));
     if config.coordinator() == Some(me) {
-        let parts = vec![queue(process, t!("queue")), Part::Row(Row::new(t!("granted to"), holder))];
+        let parts = vec![
+            queue(process, t!("queue"), "queue"),
+            Part::Row(Row::new(t!("granted to"), holder).legend("grant")),
+        ];
         return Card { status: String::new(), width: 184, parts, ..world.card(me) };
     }
 
@@ -140,9 +147,9 @@ fn card(world: &World, me: NodeId) -> Card {
         ),
         Algorithm::RicartAgrawala => {
             let deferred = if process.queue.is_empty() {
-                Part::Row(Row::new(t!("deferred"), "–"))
+                Part::Row(Row::new(t!("deferred"), "–").legend("deferred"))
             } else {
-                queue(process, t!("deferred"))
+                queue(process, t!("deferred"), "deferred")
             };
             (
                 144,
@@ -155,24 +162,24 @@ fn card(world: &World, me: NodeId) -> Card {
         }
         Algorithm::Maekawa => {
             let cells = voting_set(me, config).iter().map(|voter| vote(process, voter)).collect();
-            let votes = Part::Row(Row { cells, ..Row::new(t!("voters"), "") });
+            let votes = Part::Row(Row { cells, ..Row::new(t!("voters"), "").legend("voters") });
             let width = if config.processes <= 3 { 144 } else { 164 };
-            (width, vec![votes, Part::Row(Row::new(t!("voted for"), holder))])
+            (width, vec![votes, Part::Row(Row::new(t!("voted for"), holder).legend("vote"))])
         }
     };
     let parts = if world.node(me).state.is_some() { parts } else { parts.iter().map(blank).collect() };
     Card { hue: Some(hue(me)), width, parts, ..world.card(me) }
 }
 
-fn queue(process: &Process, label: &str) -> Part {
+fn queue(process: &Process, label: &str, legend: &'static str) -> Part {
     let cells =
         process.queue.iter().map(|request| Cell::new(short_title(request.process), hue(request.process)));
-    Part::Row(Row { cells: cells.collect(), ..Row::new(label, "") })
+    Part::Row(Row { cells: cells.collect(), ..Row::new(label, "").legend(legend) })
 }
 
 fn tally(process: &Process, voters: u64, label: &str, words: fn(u64) -> String) -> Part {
     if process.phase == Phase::Idle {
-        return Part::Row(Row::new(label, "–"));
+        return Part::Row(Row::new(label, "–").legend("permissions"));
     }
     Part::Tally(Votes::from_senders(process.permissions.iter(), voters, voters, words))
 }
@@ -188,15 +195,20 @@ fn blank(part: &Part) -> Part {
 
 fn request_or_clock(process: &Process) -> Part {
     Part::Row(match process.own_request() {
-        Some(request) => Row::new(t!("request"), request.to_string()),
-        None => Row::new(t!("Lamport clock"), process.clock.to_string()),
+        Some(request) => Row::new(t!("request"), request.to_string()).legend("request"),
+        None => Row::new(t!("Lamport clock"), process.clock.to_string()).legend("clock"),
     })
 }
 
 fn stamped_queue(process: &Process) -> Part {
-    let cell = |request: &Request| Cell::new(request.to_string(), hue(request.process));
+    let cell = |request: &Request| Cell::new(request.to_string(), hue(request.process)).legend("stamped");
     let cells = if process.queue.is_empty() {
-        vec![Cell { text: t!("empty queue").to_owned(), state: CellState::Pending, ..Cell::default() }]
+        vec![Cell {
+            text: t!("empty queue").to_owned(),
+            legend: "stamped",
+            state: CellState::Pending,
+            ..Cell::default()
+        }]
     } else {
         process.queue.iter().map(cell).collect()
     };
@@ -215,9 +227,9 @@ fn permit(process: &Process, needed: &str, held: &str) -> Part {
 /// Returns a member of a process's voting set, which is filled in while the process holds that member's vote.
 fn vote(process: &Process, voter: NodeId) -> Cell {
     if process.permissions.contains(voter) {
-        return Cell::new(short_title(voter), hue(voter));
+        return Cell::new(short_title(voter), hue(voter)).legend("voter");
     }
-    Cell { text: short_title(voter), state: CellState::Pending, ..Cell::default() }
+    Cell { text: short_title(voter), legend: "voter", state: CellState::Pending, ..Cell::default() }
 }
 
 fn hue(process: NodeId) -> u64 {

@@ -246,12 +246,12 @@ fn delay(world: &World, operation: &Operation) -> Note {
 
 fn write_cell(op: &Op) -> Cell {
     let value = op.value.as_deref().unwrap_or_default();
-    Cell::new(pair(&op.key, value), hue(value))
+    Cell::new(pair(&op.key, value), hue(value)).legend("value")
 }
 
 fn server_card(world: &World, node: NodeId) -> Card {
     let mut pairs = world.node(node).disk.store.iter().map(|(_, update)| write_cell(&update.op));
-    let empty = || Cell { text: t!("empty").to_owned(), ..Cell::default() };
+    let empty = || Cell { text: t!("empty").to_owned(), legend: "value", ..Cell::default() };
     let first = Part::Document { stretches: vec![pairs.next().unwrap_or_else(empty)], lines: 1 };
     let others = Part::Document { stretches: with_commas(pairs), lines: 1 };
     let note = Part::Note(server_note(world, node));

@@ -74,7 +74,7 @@ fn card(world: &World, device: NodeId) -> Card {
     let mut parts = vec![Part::Document { stretches, lines: 4 }];
     let held_back = node.state.and_then(|replica| replica.held_back.first()).map(|operation| Row {
         cells: vec![Cell { state: CellState::Pending, ..edit(operation) }],
-        ..Row::new(t!("held back"), "")
+        ..Row::new(t!("held back"), "").legend("held-back")
     });
     let lacking = || {
         let cells = vec![Cell { state: CellState::Pending, ..edit(unseen_difference(world, device)?) }];
@@ -121,7 +121,7 @@ fn labelled(text: impl Into<String>, above: String, device: NodeId) -> Cell {
 }
 
 fn plain(text: impl Into<String>) -> Cell {
-    Cell { text: text.into(), ..Cell::default() }
+    Cell { text: text.into(), legend: "replica", ..Cell::default() }
 }
 
 /// Says how a replica compares with the others.
@@ -181,8 +181,10 @@ fn stretches(text: &Text, ahead: &Text, original: Option<Run>) -> Vec<Cell> {
         };
         match cells.last_mut().filter(continues) {
             Some(cell) => cell.text.push(letter.letter),
-            None if hue.is_none() => cells.push(Cell { state, ..plain(letter.letter) }),
-            None => cells.push(Cell { state, ..labelled(letter.letter, id(count, node), node) }),
+            None if hue.is_none() => cells.push(Cell { state, ..plain(letter.letter).legend("letters") }),
+            None => {
+                cells.push(Cell { state, ..labelled(letter.letter, id(count, node), node).legend("letters") })
+            }
         }
         next = Some(Stamp { count: count + 1, node });
     }
@@ -196,7 +198,7 @@ fn entries(world: &World, note: &Note) -> Vec<Cell> {
             (up, 0) => up.to_string(),
             (up, down) => format!("{up}−{down}"),
         };
-        labelled(text, title(device).unwrap_or_default(), device)
+        labelled(text, title(device).unwrap_or_default(), device).legend("entry")
     };
     world.ids().filter(|_| world.config.sends_state() && world.config.once).map(entry).collect()
 }
@@ -210,16 +212,17 @@ fn counter(world: &World, note: &Note) -> Option<Row> {
         let tone = (guests > seats as i64).then_some(Tone::Bad);
         return Some(Row {
             tone,
-            ..Row::new(t!("guests"), t!("{count} of {all}", count = guests, all = seats))
+            ..Row::new(t!("guests"), t!("{count} of {all}", count = guests, all = seats)).legend("limit")
         });
     }
     let cells: Vec<Cell> = cells.into_iter().map(|cell| Cell { above: String::new(), ..cell }).collect();
-    (guests != 0 || !cells.is_empty()).then(|| Row { cells, ..Row::new(t!("guests"), guests.to_string()) })
+    (guests != 0 || !cells.is_empty())
+        .then(|| Row { cells, ..Row::new(t!("guests"), guests.to_string()).legend("counter") })
 }
 
 /// Returns a row for each of the counter, the register and the set that is in use.
 fn rows(world: &World, Disk { note, log, .. }: &Disk) -> impl Iterator<Item = Row> {
-    let register = note.title.value().map(|title| Row::new(t!("title"), title));
+    let register = note.title.value().map(|title| Row::new(t!("title"), title).legend("register"));
     let list = note.list.elements().collect::<Vec<_>>().join(", ");
     // A row that vanished with its last item would look like lost data.
     let last_removal = || {
@@ -229,7 +232,7 @@ fn rows(world: &World, Disk { note, log, .. }: &Disk) -> impl Iterator<Item = Ro
         })
     };
     let set = if list.is_empty() { last_removal() } else { Some(list) }
-        .map(|items| Row::new(t!("to bring"), items));
+        .map(|items| Row::new(t!("to bring"), items).legend("set"));
     [counter(world, note), register, set].into_iter().flatten()
 }
 
@@ -245,7 +248,11 @@ fn inner_workings(world: &World, disk: &Disk) -> Vec<Cell> {
     for (nth, item) in note.list.elements().enumerate() {
         cells.extend((nth == 0).then(|| plain(format!("{}: ", t!("list")))));
         let tags = note.list.tags(item).into_iter();
-        items.extend(tags.map(|tag| labelled(item, t!("tag {id}", id = id(tag.count, tag.node)), tag.node)));
+        items.extend(
+            tags.map(|tag| {
+                labelled(item, t!("tag {id}", id = id(tag.count, tag.node)), tag.node).legend("tag")
+            }),
+        );
     }
     cells.extend(with_commas(items));
     let has_removed = disk.log.last().is_some_and(|last| matches!(last.update, Update::Remove { .. }));
@@ -256,7 +263,7 @@ fn inner_workings(world: &World, disk: &Disk) -> Vec<Cell> {
         cells.extend(note.list.elements().next().map(|_| plain("\n")));
         cells.extend([
             plain(format!("{}: ", t!("title"))),
-            labelled(title, t!("timestamp {id}", id = id(count, node)), node),
+            labelled(title, t!("timestamp {id}", id = id(count, node)), node).legend("register"),
         ]);
     }
     // An empty document keeps its room.

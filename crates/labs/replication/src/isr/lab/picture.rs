@@ -183,7 +183,7 @@ fn cell(entry: &Entry, index: u64, is_committed: bool) -> Cell {
         state: if is_committed { CellState::Solid } else { CellState::Pending },
         index: Some(index),
         details: t!("{value} at offset {offset}, from leader epoch {epoch}", value, offset, epoch),
-        ..Cell::new(value.to_string(), epoch)
+        ..Cell::new(value.to_string(), epoch).legend("record")
     }
 }
 

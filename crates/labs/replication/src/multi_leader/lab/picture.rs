@@ -126,14 +126,14 @@ fn leader_card(world: &World, node: NodeId) -> Card {
     let value = |stored| config.conflicts.shown(stored).unwrap_or_default();
     let pairs: Vec<String> = disk.store.iter().map(|(key, stored)| pair(key, &value(stored))).collect();
     let data = if disk.is_destroyed {
-        Part::Value(t!("burnt down").to_owned(), Some(Tone::Bad))
+        Part::Value(t!("burnt down").to_owned(), Some(Tone::Bad), "destroyed")
     } else if pairs.is_empty() {
-        Part::Value(t!("empty").to_owned(), None)
+        Part::Value(t!("empty").to_owned(), None, "data")
     } else if pairs.len() > 2 {
         // Three keys only fit on a phone without the spaces around their equals signs.
-        Part::Value(pairs.join(", ").replace('\u{a0}', ""), None)
+        Part::Value(pairs.join(", ").replace('\u{a0}', ""), None, "data")
     } else {
-        Part::Value(pairs.join(", "), None)
+        Part::Value(pairs.join(", "), None, "data")
     };
 
     let mut parts = vec![data];
@@ -142,11 +142,10 @@ fn leader_card(world: &World, node: NodeId) -> Card {
         && let Some(stored) = disk.store.get(&latest.key)
     {
         let text = version_text(stored, config);
-        parts.push(Part::Note(Note::new(if pairs.len() > 1 {
-            format!("{}: {text}", latest.key)
-        } else {
-            text
-        })));
+        let legend = if config.conflicts == Conflicts::LastWins { "timestamp" } else { "version" };
+        parts.push(Part::Note(
+            Note::new(if pairs.len() > 1 { format!("{}: {text}", latest.key) } else { text }).legend(legend),
+        ));
         remark = remark.or_else(|| conflict(disk, latest, stored, config));
     }
     parts.extend(remark.map(Part::Note));

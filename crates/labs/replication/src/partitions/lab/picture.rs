@@ -222,7 +222,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     };
 
     let data = if pairs.is_empty() { t!("empty").to_owned() } else { pairs.join(", ") };
-    let value = Part::Value(data, missed.as_ref().map(|_| Tone::Bad));
+    let value = Part::Value(data, missed.as_ref().map(|_| Tone::Bad), "data");
     let trouble = if is_refusing(world, node) {
         t!("no quorum: refuses").to_owned()
     } else {

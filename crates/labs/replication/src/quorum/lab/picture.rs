@@ -95,6 +95,7 @@ struct Holding {
     text: String,
     /// Gives the text its colour, and explains it.
     remark: Option<Note>,
+    legend: &'static str,
 }
 
 /// Returns `None` if the server isn't a replica of the key and doesn't stand in for one.
@@ -105,7 +106,7 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
     if !is_replica(node, range_of(key, world.config), world.config) {
         let ((target, _), kept) = disk.hints.iter().find(|((_, other), _)| **other == *key)?;
         let remark = Some(Note::toned(t!("for {node}", node = world.title(*target)), Tone::Lead));
-        return Some(Holding { text: t!("hint {what}", what = text(kept)), remark });
+        return Some(Holding { text: t!("hint {what}", what = text(kept)), remark, legend: "hint" });
     }
 
     let kept = disk.store.get(key).unwrap_or(&none);
@@ -126,7 +127,11 @@ fn holding(world: &World, node: NodeId, key: &str) -> Option<Holding> {
     } else {
         None
     };
-    Some(Holding { text: if kept.is_empty() { t!("{key}: empty", key) } else { text(kept) }, remark })
+    Some(Holding {
+        text: if kept.is_empty() { t!("{key}: empty", key) } else { text(kept) },
+        remark,
+        legend: "replica",
+    })
 }
 
 /// Returns whether a replica lacks an acknowledged write that it could still get from another node.
@@ -143,11 +148,15 @@ fn server_card(world: &World, node: NodeId, keys: &[&str]) -> Card {
     let mut is_replica = false;
     for key in keys {
         let Some(holding) = holding(world, node, key) else {
-            parts.push(Part::Value(String::new(), None));
+            parts.push(Part::Value(String::new(), None, ""));
             continue;
         };
         is_replica = true;
-        parts.push(Part::Value(holding.text, holding.remark.as_ref().and_then(|note| note.tone)));
+        parts.push(Part::Value(
+            holding.text,
+            holding.remark.as_ref().and_then(|note| note.tone),
+            holding.legend,
+        ));
         remark = remark.or(holding.remark);
     }
     let tone = remark.as_ref().map_or(is_replica.then_some(Tone::Follow), |note| note.tone);

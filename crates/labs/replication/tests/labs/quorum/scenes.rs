@@ -197,8 +197,8 @@ fn the_picture_shows_a_stale_replica_and_the_client_that_has_read_it() {
     // The script's last input is a second read.
     let played = runs::scripted(&LAB, &scene_pairs(&LAB, scene), scene.seed, &inputs[..4], 800);
     let picture = played.picture();
-    assert_eq!(picture.cards[0].parts[0], Part::Value("x = 2".to_owned(), None));
-    assert_eq!(picture.cards[2].parts[0], Part::Value("x = 1".to_owned(), Some(Tone::Bad)));
+    assert_eq!(picture.cards[0].parts[0], Part::Value("x = 2".to_owned(), None, "replica"));
+    assert_eq!(picture.cards[2].parts[0], Part::Value("x = 1".to_owned(), Some(Tone::Bad), "replica"));
     let reader = &picture.cards[C2.index()];
     assert!(reader.bubble.as_ref().is_some_and(|bubble| bubble.is_bad), "{:?}", reader.bubble);
     let Some(Part::Tally(votes)) = &reader.footer else { panic!("the reader has no tally") };

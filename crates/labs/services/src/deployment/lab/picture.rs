@@ -136,7 +136,13 @@ fn balancer_card(world: &World, rollout: &Rollout, in_use: &[NodeId]) -> Card {
             _ if config.has_flag() => t!("{new}% feature on", new),
             _ => t!("{share}% to version {version}", share, version),
         };
-        Part::Gauge(Gauge { filled: 10 * share, hue: Some(hue(version)), label, running: None })
+        Part::Gauge(Gauge {
+            filled: 10 * share,
+            hue: Some(hue(version)),
+            label,
+            running: None,
+            legend: "traffic",
+        })
     };
     let status = match rollout.stage {
         _ if is_stuck(world) => t!("rollout stuck"),
@@ -172,9 +178,9 @@ fn analysis_card(world: &World, rollout: &Rollout) -> Card {
     let config = world.config;
     let analysis = rollout.analysis;
     let has_failed = config.judge && analysis.verdict(config) == Verdict::Fail;
-    let row = |name: &str, group: deployment::Group, is_bad: bool| {
+    let row = |name: &str, group: deployment::Group, is_bad: bool, legend| {
         let value = t!("{failed} of {all} failed", failed = group.failed, all = group.requests);
-        Part::Row(Row { tone: is_bad.then_some(Tone::Bad), ..Row::new(name, value) })
+        Part::Row(Row { tone: is_bad.then_some(Tone::Bad), ..Row::new(name, value).legend(legend) })
     };
     let verdict = match rollout.stage {
         Stage::Watching(_) if rollout.overtime => {
@@ -183,23 +189,23 @@ fn analysis_card(world: &World, rollout: &Rollout) -> Card {
         Stage::Watching(since) => {
             let [from, to] = [since, since + config.watch].map(|time| world.true_time(BALANCER, time));
             let label = t!("bake time").to_owned();
-            Part::Gauge(Gauge { running: Some((from, to)), label, ..Gauge::default() })
+            Part::Gauge(Gauge { running: Some((from, to)), label, legend: "bake-time", ..Gauge::default() })
         }
         _ if rollout.approved && rollout.target == 2 => Part::Note(Note::toned(t!("promoted"), Tone::Good)),
         _ if has_failed => Part::Note(Note::toned(t!("withdrawn"), Tone::Bad)),
         _ => Part::Note(Note::default()),
     };
     let control = if config.has_control_group() {
-        row(t!("control group"), analysis.control, false)
+        row(t!("control group"), analysis.control, false, "control")
     } else {
-        Part::Row(Row::new(t!("no control group"), ""))
+        Part::Row(Row::new(t!("no control group"), "").legend("no-control"))
     };
     let is_worse = analysis.canary.error_rate() > analysis.control.error_rate() + config.bear;
     Card {
         icon: Icon::Eye,
         title: t!("Canary analysis").to_owned(),
         width: 214,
-        parts: vec![row(t!("canary"), analysis.canary, is_worse), control, verdict],
+        parts: vec![row(t!("canary"), analysis.canary, is_worse, "canary"), control, verdict],
         subject: Some(0..2),
         ..Card::default()
     }
@@ -232,9 +238,9 @@ fn server_card(world: &World, node: NodeId, is_in_use: bool) -> Card {
         ..Note::new(activity)
     };
     let value = if is_repeating(world, node) {
-        Part::Value(t!("retired code").to_owned(), Some(Tone::Bad))
+        Part::Value(t!("retired code").to_owned(), Some(Tone::Bad), "retired")
     } else {
-        Part::Value(t!("version {version}", version), colour)
+        Part::Value(t!("version {version}", version), colour, "version")
     };
 
     // With many servers, there is room for only one line each.

@@ -157,6 +157,7 @@ fn work(world: &World, node: NodeId, server: &Server) -> Gauge {
     Gauge {
         filled: (1_000 * server.executing().count() as u64 / world.config.workers) as u32,
         running: world.countdown(node, Timer::Started).map(span),
+        legend: "workers",
         ..Gauge::default()
     }
 }

@@ -73,8 +73,8 @@ fn cell(world: &World, order: Order) -> Cell {
     Cell::new(text, u64::from(order.customer) + 1)
 }
 
-fn cells_row(name: &str, cells: Vec<Cell>) -> Part {
-    Part::Row(Row { cells, ..Row::new(name, "") })
+fn cells_row(name: &str, cells: Vec<Cell>, legend: &'static str) -> Part {
+    Part::Row(Row { cells, ..Row::new(name, "").legend(legend) })
 }
 
 fn shop_card(world: &World) -> Card {
@@ -117,8 +117,8 @@ fn queue_card(world: &World) -> Card {
         status: t!("message broker").to_owned(),
         width: 290,
         parts: vec![
-            cells_row(t!("waiting"), waiting),
-            cells_row(t!("in flight"), in_flight.collect()),
+            cells_row(t!("waiting"), waiting, "waiting"),
+            cells_row(t!("in flight"), in_flight.collect(), "in-flight"),
             timeout.map_or(Part::Note(Note::default()), Part::Gauge),
         ],
         subject: Some(0..2),
@@ -131,6 +131,7 @@ fn timeout_gauge(world: &World, job: &Job) -> Option<Gauge> {
     Some(Gauge {
         hue: cell(world, job.order).hue,
         label: t!("order {serial}: visibility timeout", serial),
+        legend: "visibility",
         ..progress(world, QUEUE, Timer::Overdue(serial))?
     })
 }
@@ -141,7 +142,7 @@ fn progress(world: &World, node: NodeId, timer: Timer) -> Option<Gauge> {
     }
     let countdown = world.countdown(node, timer)?;
     let running = Some((countdown.due.saturating_sub(countdown.whole), countdown.due));
-    Some(Gauge { running, ..Gauge::default() })
+    Some(Gauge { running, legend: "packing", ..Gauge::default() })
 }
 
 fn dead_letter_card(world: &World) -> Card {
@@ -151,7 +152,11 @@ fn dead_letter_card(world: &World) -> Card {
     Card {
         title: t!("Dead-letter queue").to_owned(),
         width: 180,
-        parts: vec![cells_row(if cells.is_empty() { t!("empty") } else { t!("failed") }, cells)],
+        parts: vec![cells_row(
+            if cells.is_empty() { t!("empty") } else { t!("failed") },
+            cells,
+            "dead-letters",
+        )],
         ..Card::default()
     }
 }
@@ -190,7 +195,11 @@ fn work_row(world: &World, packer: &Packer) -> Part {
         Some(_) if packer.committing => t!("shipping"),
         Some(_) => t!("packing"),
     };
-    cells_row(activity, packer.deliveries.iter().map(|delivery| cell(world, delivery.order)).collect())
+    cells_row(
+        activity,
+        packer.deliveries.iter().map(|delivery| cell(world, delivery.order)).collect(),
+        "work",
+    )
 }
 
 /// Says that the packer is working on a redelivered order, or else what it has packed last.
@@ -222,7 +231,7 @@ fn abandoned_order(world: &World, packer: NodeId) -> (Part, Note) {
             } else {
                 (t!("assigned"), CellState::Lost)
             };
-            let row = cells_row(label, vec![Cell { state, ..cell(world, job.order) }]);
+            let row = cells_row(label, vec![Cell { state, ..cell(world, job.order) }], "abandoned");
             (row, Note::toned(t!("queue has no ack"), Tone::Bad))
         }
         None => (Part::Row(Row::default()), Note::default()),
@@ -245,7 +254,7 @@ fn database_card(world: &World, node: NodeId) -> Card {
         parts: vec![
             Part::Note(Note { tone: is_wrong.then_some(Tone::Bad), ..Note::new(shipped) }),
             newest.map_or(Part::Row(Row::default()), |order| {
-                cells_row(t!("latest ID"), vec![cell(world, order)])
+                cells_row(t!("latest ID"), vec![cell(world, order)], "processed")
             }),
         ],
         ..world.card(node)

@@ -99,7 +99,7 @@ fn callers_of(world: &World, service: NodeId) -> impl Iterator<Item = NodeId> {
 fn calls_row(world: &World, service: NodeId) -> Part {
     let sent: u32 =
         callers_of(world, service).filter_map(|node| caller(world, node)).map(|caller| caller.sent).sum();
-    Part::Value(tn!(u64::from(sent), "{n} call", "{n} calls"), None)
+    Part::Value(tn!(u64::from(sent), "{n} call", "{n} calls"), None, "calls")
 }
 
 fn layer_card(world: &World, node: NodeId) -> Card {
@@ -163,12 +163,15 @@ fn database_card(world: &World, node: NodeId) -> Card {
     };
     let conflicts = Row {
         tone: (conflicts > 0).then_some(Tone::Bad),
-        ..Row::new(t!("conflicts"), conflicts.to_string())
+        ..Row::new(t!("conflicts"), conflicts.to_string()).legend("conflicts")
     };
     Card {
         icon: Icon::Database,
         status: String::new(),
-        parts: vec![Part::Row(conflicts), Part::Row(Row::new(t!("updates"), updates.to_string()))],
+        parts: vec![
+            Part::Row(conflicts),
+            Part::Row(Row::new(t!("updates"), updates.to_string()).legend("updates")),
+        ],
         ..world.card(node)
     }
 }

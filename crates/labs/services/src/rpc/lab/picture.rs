@@ -56,7 +56,7 @@ fn server_card(world: &World) -> Card {
         Part::Row(Row {
             tone: is_overcharged(world, customer).then_some(Tone::Bad),
             is_large: world.config.customers == 1,
-            ..Row::new(t!("{name} paid", name = world.title(customer)), format_amount(paid))
+            ..Row::new(t!("{name} paid", name = world.title(customer)), format_amount(paid)).legend("paid")
         })
     };
     let semantics = match world.config.semantics {

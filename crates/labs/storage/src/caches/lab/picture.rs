@@ -138,21 +138,21 @@ fn flaw(world: &World, copy: Option<Item>) -> Option<&'static str> {
 }
 
 /// Shows a cached copy, in red if the database has a newer version or the price is invalid.
-fn copy_row(world: &World, label: &str, copy: Option<Item>) -> Part {
+fn copy_row(world: &World, label: &str, copy: Option<Item>, legend: &'static str) -> Part {
     let flaw = flaw(world, copy);
     Part::Row(Row {
         tone: flaw.map(|_| Tone::Bad),
         suffix: flaw.unwrap_or_default().to_owned(),
         is_large: true,
-        ..Row::new(label, copy.map_or_else(|| "–".to_owned(), |copy| copy.price.to_string()))
+        ..Row::new(label, copy.map_or_else(|| "–".to_owned(), |copy| copy.price.to_string())).legend(legend)
     })
 }
 
 /// Shows how much of a copy's life has passed.
-fn lifetime(world: &World, me: NodeId, label: &str) -> Part {
+fn lifetime(world: &World, me: NodeId, label: &str, legend: &'static str) -> Part {
     let timer = world.countdown(me, Timer::Expiry);
     let running = timer.map(|timer| (timer.due.saturating_sub(timer.whole), timer.due));
-    Part::Gauge(Gauge { running, label: label.to_owned(), ..Gauge::default() })
+    Part::Gauge(Gauge { running, label: label.to_owned(), legend, ..Gauge::default() })
 }
 
 fn cache_card(world: &World, me: NodeId) -> Card {
@@ -163,6 +163,7 @@ fn cache_card(world: &World, me: NodeId) -> Card {
         filled: 10 * percent.unwrap_or(0) as u32,
         label: percent
             .map_or_else(|| t!("hit rate").to_owned(), |percent| t!("hit rate {percent}%", percent)),
+        legend: "hit-rate",
         ..Gauge::default()
     };
 
@@ -174,13 +175,13 @@ fn cache_card(world: &World, me: NodeId) -> Card {
         Some((filler, _)) if has_tokens => Part::Row(Row {
             tone: Some(Tone::Lead),
             is_large: true,
-            ..Row::new(t!("lease token"), world.title(filler))
+            ..Row::new(t!("lease token"), world.title(filler)).legend("token")
         }),
-        _ => copy_row(world, &key, copy),
+        _ => copy_row(world, &key, copy, "cached"),
     };
     let mut parts = vec![slot, Part::Gauge(hit_rate)];
     if world.config.scheme == Scheme::Expiry {
-        parts.insert(1, lifetime(world, me, "TTL"));
+        parts.insert(1, lifetime(world, me, "TTL", "ttl"));
     }
     // An author's cache can be any product.
     let product = if me.given_name().is_some() { "" } else { "memcached" };
@@ -194,7 +195,7 @@ fn database_card(world: &World) -> Card {
         Some(write) => Note::toned(t!("write of {price} waits", price = write.price), Tone::Candidate),
         None => Note::new(tn!(database.queries, "{n} query", "{n} queries")),
     };
-    let mut parts = vec![copy_row(world, &item_name(), Some(database.item)), Part::Note(note)];
+    let mut parts = vec![copy_row(world, &item_name(), Some(database.item), "stored"), Part::Note(note)];
     if world.config.cache().is_none() {
         let label = if world.config.scheme == Scheme::Leases { t!("leases") } else { t!("callbacks") };
         let cells = database
@@ -203,7 +204,7 @@ fn database_card(world: &World) -> Card {
             .map(|(holder, _)| Cell::new(world.title(*holder), hue(*holder)))
             .collect();
         let none = if database.holders.is_empty() { "–" } else { "" };
-        parts.insert(1, Part::Row(Row { cells, ..Row::new(label, none) }));
+        parts.insert(1, Part::Row(Row { cells, ..Row::new(label, none).legend("holders") }));
     }
     if world.config.query_time > 0 {
         parts.insert(1, load_gauge(world));
@@ -220,6 +221,7 @@ fn load_gauge(world: &World) -> Part {
         hue: (open > 1).then_some(RED),
         label: t!("{open} open, {failed} failed", open, failed = database.disk.database.failures),
         running: None,
+        legend: "load",
     })
 }
 
@@ -263,12 +265,12 @@ fn web_card(world: &World, me: NodeId) -> Card {
     };
     let detail = web.and_then(|web| web.queued).map_or(detail, |price| t!("{price} is queued", price));
 
-    let mut parts = vec![Part::Value(headline.to_owned(), tone), Part::Note(Note::new(detail))];
+    let mut parts = vec![Part::Value(headline.to_owned(), tone, "outcome"), Part::Note(Note::new(detail))];
     let card = Card { status: String::new(), ..world.card(me) };
     if world.config.cache().is_none() {
-        parts.insert(0, copy_row(world, t!("cache"), world.node(me).state.and_then(Node::copy)));
+        parts.insert(0, copy_row(world, t!("cache"), world.node(me).state.and_then(Node::copy), "own-copy"));
         if world.config.scheme == Scheme::Leases {
-            parts.insert(1, lifetime(world, me, t!("lease")));
+            parts.insert(1, lifetime(world, me, t!("lease"), "lease"));
         }
         Card { hue: Some(hue(me)), width: 168, parts, ..card }
     } else if world.config.web_servers == 2 {

@@ -124,7 +124,7 @@ fn trimmed(mut cells: Vec<(u32, Cell)>, kept: usize) -> Vec<Cell> {
     let hidden = if cells.len() > CHUNKS_FITTING { cells.len() - kept } else { 0 };
     cells.drain(..hidden);
     cells.sort_by_key(|(number, _)| *number);
-    let count = (hidden > 0).then(|| Cell { text: format!("+{hidden}"), ..Cell::default() });
+    let count = (hidden > 0).then(|| Cell { text: format!("+{hidden}"), legend: "more", ..Cell::default() });
     count.into_iter().chain(cells.into_iter().map(|(_, cell)| cell)).collect()
 }
 
@@ -157,7 +157,7 @@ fn master_card(world: &World, order: &[u32]) -> Card {
         let tone = chunk.expires.is_some().then_some(if count < all { Tone::Bad } else { Tone::Good });
         Cell { note: Some(Note { tone, ..Note::new(text) }), ..stored_cell(world, number) }
     };
-    let cells = order.iter().map(|number| (*number, cell(*number))).collect();
+    let cells = order.iter().map(|number| (*number, cell(*number).legend("chunk"))).collect();
 
     let note = master.map(|master| master_note(world, master)).unwrap_or_default();
     let mut members = chunks.iter().flat_map(|chunk| &chunk.members);
@@ -275,7 +275,7 @@ fn server_card(world: &World, server: NodeId, order: &[u32]) -> Card {
 
 fn replica_cell(world: &World, server: NodeId, number: u32) -> Option<Cell> {
     let chunk = &chunks(world)[number as usize];
-    let mut cell = stored_cell(world, number);
+    let mut cell = stored_cell(world, number).legend("replica");
     let Some(replica) = world.node(server).disk.replicas.get(&number) else {
         return chunk.members.contains(&server).then_some(Cell { state: CellState::Pending, ..cell });
     };
@@ -299,15 +299,17 @@ fn contents(Replica { records, .. }: &Replica) -> Vec<Note> {
     let skipped = records.len().saturating_sub(shown);
     let mut tags: Vec<Note> = (skipped > 0).then(|| Note::new(format!("+{skipped}"))).into_iter().collect();
     tags.extend(records.iter().enumerate().skip(skipped).map(|(offset, record)| match record {
-        None => Note::toned(t!("pad"), Tone::Candidate),
-        Some(line) if records[..offset].contains(record) => Note::toned(name(*line), Tone::Bad),
-        Some(line) => Note::new(name(*line)),
+        None => Note::toned(t!("pad"), Tone::Candidate).legend("padding"),
+        Some(line) if records[..offset].contains(record) => {
+            Note::toned(name(*line), Tone::Bad).legend("duplicate")
+        }
+        Some(line) => Note::new(name(*line)).legend("record"),
     }));
     tags
 }
 
 fn line_cell(record: Record) -> Cell {
-    Cell { text: name(record), ..Cell::default() }
+    Cell { text: name(record), legend: "line", ..Cell::default() }
 }
 
 fn nfs_card(world: &World) -> Card {

@@ -201,7 +201,11 @@ fn stranded_cell(world: &World, node: NodeId) -> Option<Cell> {
 fn struck_out(tasks: impl Iterator<Item = usize>, note: Note) -> Option<Cell> {
     let numbers: Vec<String> = tasks.map(|number| number.to_string()).collect();
     let text = tn!(numbers.len() as u64, "task {numbers}", "tasks {numbers}", numbers = numbers.join(", "));
-    (!numbers.is_empty()).then(|| Cell { state: CellState::Lost, note: Some(note), ..word_cell(&text) })
+    (!numbers.is_empty()).then(|| Cell {
+        state: CellState::Lost,
+        note: Some(note),
+        ..word_cell(&text).legend("lost-task")
+    })
 }
 
 fn master_card(world: &World) -> Card {
@@ -312,11 +316,11 @@ fn map_output(world: &World, node: NodeId) -> Vec<Cell> {
 }
 
 fn word_cell(word: &str) -> Cell {
-    Cell { text: word.to_owned(), ..Cell::default() }
+    Cell { text: word.to_owned(), legend: "word", ..Cell::default() }
 }
 
 fn pair_cell((word, count): &(String, u32), config: &Config) -> Cell {
-    Cell::new(format!("{word} {count}"), u64::from(partition(word, config.parts)) + 1)
+    Cell::new(format!("{word} {count}"), u64::from(partition(word, config.parts)) + 1).legend("pair")
 }
 
 pub fn payload(message: &Message, from: NodeId, to: NodeId, world: &World) -> Option<Payload> {

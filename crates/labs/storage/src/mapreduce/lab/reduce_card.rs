@@ -121,7 +121,7 @@ fn rows(fetched: &Counts, unfetched: &Counts, output: Option<&Counts>, part: u32
     let mut rows = Vec::new();
     for (word, counts) in &groups {
         let arrived = fetched.0.iter().filter(|(other, _)| other == word).count();
-        let mut row = Row::new(word, "");
+        let mut row = Row::new(word, "").legend("counts");
         row.cells = counts[..arrived].iter().map(|count| Cell::new(count.to_string(), hue)).collect();
         row.cells.resize(counts.len(), Cell { state: CellState::Pending, ..Cell::new("", hue) });
         if let Some((_, total)) = output.and_then(|output| output.0.iter().find(|(other, _)| other == word)) {

@@ -224,7 +224,7 @@ fn key_cell(world: &World, key: u16, node: NodeId) -> Cell {
         Some(change) if change.moves(key) => MOVED,
         _ => STAYED,
     };
-    Cell::new(key_label(key, map(world)), hue)
+    Cell::new(key_label(key, map(world)), hue).legend("key")
 }
 
 /// Returns a key's name, with the number that an example has given it.

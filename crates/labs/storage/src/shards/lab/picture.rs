@@ -74,7 +74,7 @@ fn controller_card(world: &World) -> Card {
     let cell = |(index, shard): (u64, &Shard)| Cell {
         above: if map.shards.len() <= NAMED_MAX { world.title(shard.owner) } else { short_name(shard.owner) },
         index: Some(index),
-        ..Cell::new(shard.range.to_string(), hue(shard.owner))
+        ..Cell::new(shard.range.to_string(), hue(shard.owner)).legend("map")
     };
     let strip = |shards: &[Shard]| Part::Log(Log::new((1..).zip(shards).map(cell).collect()));
     let mut parts: Vec<Part> = map.shards.chunks(SHARDS_MAX / 2).map(strip).collect();
@@ -96,7 +96,7 @@ fn shard_cell(world: &World, id: NodeId, group: &Group, Shard { range, owner }: 
         _ => range.to_string(),
     };
 
-    let cell = Cell::new(text, hue(id));
+    let cell = Cell::new(text, hue(id)).legend("shard");
     let (state, note) = if group.incoming.contains(&range) {
         (CellState::Pending, Note::toned(t!("arriving"), Tone::Candidate))
     } else if owner == id {
@@ -108,7 +108,7 @@ fn shard_cell(world: &World, id: NodeId, group: &Group, Shard { range, owner }: 
     } else {
         (cell.state, Note::toned(t!("not frozen"), Tone::Bad))
     };
-    Some(Cell { state, note: Some(note), ..cell })
+    Some(Cell { state, note: Some(note), legend: "migrating", ..cell })
 }
 
 fn group_card(world: &World, id: NodeId, group: &Group) -> Card {

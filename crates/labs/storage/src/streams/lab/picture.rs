@@ -76,18 +76,18 @@ fn hue(window: Window) -> u64 {
 }
 
 fn event_cell(event: &Event) -> Cell {
-    Cell::new(event.value.to_string(), hue(event.window()))
+    Cell::new(event.value.to_string(), hue(event.window())).legend("event")
 }
 
 fn sum_cell(Sum { window, value }: Sum) -> Cell {
     // A cell has no room to repeat the hour.
     let above = format!("{}–{:02}", clock(window * LENGTH), (window + 1) * LENGTH % 60);
-    Cell { above, ..Cell::new(format!("Σ {value}"), hue(window)) }
+    Cell { above, ..Cell::new(format!("Σ {value}"), hue(window)).legend("sum") }
 }
 
 fn source_card(world: &World, id: NodeId) -> Card {
     let note = match world.node(id).state.filter(|task| task.attempt > 0).and_then(Task::offset) {
-        Some(offset) => Note::new(t!("offset {offset}", offset)),
+        Some(offset) => Note::new(t!("offset {offset}", offset)).legend("offset"),
         None => Note::toned(t!("state lost"), Tone::Bad),
     };
     let parts = vec![Part::Note(note)];
@@ -141,7 +141,7 @@ fn window_rows(world: &World) -> Vec<Part> {
     let place = (watermark.unwrap_or(0) / LENGTH).clamp(shown.start, shown.end) - shown.start;
     let mut rows: Vec<Part> = shown.map(|window| window_row(world, live.unwrap_or(&empty), window)).collect();
     let label = watermark.map_or_else(String::new, |time| t!("watermark {time}", time = clock(time)));
-    rows.insert(place as usize, Part::Divider(label));
+    rows.insert(place as usize, Part::Divider(label, "watermark"));
     rows
 }
 
@@ -173,7 +173,7 @@ fn window_row(world: &World, windows: &Windows, window: Window) -> Part {
         tone: has_fired.then_some(Tone::Good),
         suffix,
         is_large: true,
-        ..Row::new(span(window), if sum == 0 { String::new() } else { format!("Σ {sum}") })
+        ..Row::new(span(window), if sum == 0 { String::new() } else { format!("Σ {sum}") }).legend("window")
     })
 }
 

@@ -50,7 +50,7 @@ fn treats_a_server_as_down(world: &dyn Sim, server: NodeId) -> bool {
 
 fn shows_error(world: &dyn Sim, server: NodeId) -> bool {
     let picture = world.picture().expect("the lab has a picture");
-    matches!(picture.cards[server.index()].parts.first(), Some(Part::Value(text, _)) if text == "ERROR")
+    matches!(picture.cards[server.index()].parts.first(), Some(Part::Value(text, ..)) if text == "ERROR")
 }
 
 /// Each web server tries a read and a write once it is idle, and must end up idle without an error.

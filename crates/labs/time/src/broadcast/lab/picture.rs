@@ -86,7 +86,9 @@ fn chat_pane(world: &World, posts: &[&Post]) -> Vec<Part> {
         return vec![Part::Cells { cells: posts.iter().copied().map(cell).collect(), lines: 1 }];
     }
     let line = |nth: usize| match posts.get(nth) {
-        Some(post) => Row { cells: vec![cell(post)], ..Row::new(story::signature(post.id), "") },
+        Some(post) => {
+            Row { cells: vec![cell(post)], ..Row::new(story::signature(post.id), "").legend("delivered") }
+        }
         None => Row::default(),
     };
     (0..CHAT_LINES).map(line).map(Part::Row).collect()
@@ -97,7 +99,7 @@ fn vectors(world: &World, me: NodeId) -> Vec<Part> {
     let disk = world.node(me).disk;
     let vector = bracketed(disk.delivered.vector());
     let label = if vector.len() > LABELLED_VECTOR_MAX { "" } else { t!("delivered") };
-    let own = Part::Row(Row::new(label, vector));
+    let own = Part::Row(Row::new(label, vector).legend("vector"));
     let Some(held) = disk.queue.first() else {
         // The blank parts keep the room for a held-back post.
         let blank = || Part::Note(Note::default());
@@ -110,7 +112,7 @@ fn vectors(world: &World, me: NodeId) -> Vec<Part> {
         1 => t!("hold-back queue").to_owned(),
         count => t!("{count} held back", count),
     };
-    let post = Row::new("", stamp(&held.post, world));
+    let post = Row::new("", stamp(&held.post, world)).legend("held");
     let reason = match obstacle(held, disk, world.config) {
         Some(Obstacle::Post(id)) => needs(id, world),
         _ => String::new(),
@@ -118,7 +120,7 @@ fn vectors(world: &World, me: NodeId) -> Vec<Part> {
     vec![
         own,
         Part::Note(Note::new(heading)),
-        Part::Row(Row { cells: vec![cell(&held.post)], is_locked: true, ..post }),
+        Part::Row(Row { cells: vec![cell(&held.post).legend("held")], is_locked: true, ..post }),
         Part::Note(Note::toned(reason, Tone::Bad)),
     ]
 }
@@ -167,7 +169,7 @@ fn queue(world: &World, me: NodeId) -> Vec<Part> {
 }
 
 fn sequencer(world: &World, me: NodeId) -> Card {
-    let cells = latest(world, me).into_iter().map(cell).collect();
+    let cells = latest(world, me).into_iter().map(|post| cell(post).legend("numbered")).collect();
     let next = Note::new(t!("next number: {number}", number = world.node(me).disk.highest + 1));
     Card {
         status: String::new(),
@@ -200,12 +202,12 @@ fn hue(member: NodeId) -> u64 {
 }
 
 fn cell(post: &Post) -> Cell {
-    Cell::new(chat::translated(&post.text), hue(post.id.sender))
+    Cell::new(chat::translated(&post.text), hue(post.id.sender)).legend("delivered")
 }
 
 /// A post is pale until it has its final place. If it has the line to itself, it also says what it waits for.
 fn held_cell(held: &Held, is_alone: bool, world: &World, me: NodeId) -> Cell {
-    let mut cell = cell(&held.post);
+    let mut cell = cell(&held.post).legend("queued");
     if let Some(place) = held.place {
         cell.text = format!("{} {}", cell.text, story::place(place, world.config));
     }

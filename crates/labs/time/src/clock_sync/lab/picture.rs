@@ -85,7 +85,7 @@ fn card(world: &World, me: NodeId) -> Card {
         };
         let given = &node.disk.given;
         for (name, time) in ["T1", "T2", "T3", "T4"].into_iter().zip(given.times) {
-            card.parts.extend(time.map(|time| Part::Row(Row::new(name, given.shown(time)))));
+            card.parts.extend(time.map(|time| Part::Row(Row::new(name, given.shown(time)).legend(name))));
         }
         card.subject = (!given.is_empty()).then_some(0..card.parts.len());
         let mut notes = log_entries(node.state);
@@ -110,7 +110,7 @@ fn log_entries(node: Option<&Node>) -> Vec<Note> {
     let note = |entry: &LogEntry| {
         let is_out_of_order = entry.timestamp < std::mem::replace(&mut previous, entry.timestamp);
         let text = t!("log {number}: {time}", number = entry.number, time = clock(entry.timestamp));
-        Note { tone: is_out_of_order.then_some(Tone::Bad), ..Note::new(text) }
+        Note { tone: is_out_of_order.then_some(Tone::Bad), ..Note::new(text).legend("log") }
     };
     computer.log.iter().filter(|_| computer.lease.is_some()).map(note).collect()
 }

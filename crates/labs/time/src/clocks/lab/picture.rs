@@ -33,8 +33,10 @@ fn card(world: &World, process: NodeId) -> Card {
     let card = world.card(process);
     let clock = match shown {
         ShownClock::Vector | ShownClock::Both => Some(vector(disk)),
-        ShownClock::Lamport => Some(Part::Row(Row::new("Lamport", disk.clock.lamport.to_string()))),
-        ShownClock::Hybrid => Some(Part::Value(disk.hybrid.to_string(), None)),
+        ShownClock::Lamport => {
+            Some(Part::Row(Row::new("Lamport", disk.clock.lamport.to_string()).legend("lamport")))
+        }
+        ShownClock::Hybrid => Some(Part::Value(disk.hybrid.to_string(), None, "hybrid")),
         ShownClock::None => None,
     };
     let footer = if !disk.cart.0.is_empty() {

@@ -75,8 +75,10 @@ fn card(world: &World, bank: NodeId, snapshot: Option<&Snapshot>) -> Card {
         }
         None => Row::new(t!("not recorded"), ""),
     };
-    let parts =
-        vec![Part::Row(recorded), Part::Row(Row::new(t!("has now"), euros(world.node(bank).disk.balance)))];
+    let parts = vec![
+        Part::Row(recorded.legend("recorded")),
+        Part::Row(Row::new(t!("has now"), euros(world.node(bank).disk.balance)).legend("balance")),
+    ];
     let width = if world.config.by_hand { 136 } else { 130 };
     let card = world.card(bank);
     // A bank can still be recording for an abandoned snapshot, which the stage no longer shows.
@@ -154,7 +156,11 @@ fn payments_in_transit(world: &World, snapshot: &Snapshot) -> Vec<(NodeId, NodeI
 }
 
 fn payment_cell((from, to, amount): (NodeId, NodeId, u64)) -> Cell {
-    Cell { text: format!("{} → {}: {}", letter(from), letter(to), euros(amount)), ..Cell::default() }
+    Cell {
+        text: format!("{} → {}: {}", letter(from), letter(to), euros(amount)),
+        legend: "payment",
+        ..Cell::default()
+    }
 }
 
 fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
@@ -169,21 +175,28 @@ fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
 
     let expected = euros(world.monitors.opening_total(world.config));
     let sum = match total {
-        Some(total) => Row::new(t!("total"), t!("{sum} of {expected}", sum = euros(total), expected)),
-        None if snapshot.is_none() => Row::new(t!("not recorded"), ""),
-        None => Row::new(story_or_plain(t!("recorded in banks"), t!("in processes")), euros(in_banks)),
+        Some(total) => {
+            Row::new(t!("total"), t!("{sum} of {expected}", sum = euros(total), expected)).legend("total")
+        }
+        None if snapshot.is_none() => Row::new(t!("not recorded"), "").legend("total"),
+        None => Row::new(story_or_plain(t!("recorded in banks"), t!("in processes")), euros(in_banks))
+            .legend("partial-sum"),
     };
     let sum = Part::Row(Row { tone, ..sum });
 
     let has_trays = !by_hand && world.config.banks <= TRAYS_MAX;
     let cells = if has_trays { Vec::new() } else { payments.into_iter().map(payment_cell).collect() };
     let transit = match total {
-        Some(_) => Row { cells, ..Row::new(t!("of which in transit"), euros(in_transit)) },
+        Some(_) => {
+            Row { cells, ..Row::new(t!("of which in transit"), euros(in_transit)).legend("in-transit") }
+        }
         // Until the snapshot is complete, €0 would contradict any payment that is still on its way.
         None if in_transit == 0 => open_channels(world, snapshot),
-        None => {
-            Row { cells, tone: Some(Tone::Lead), ..Row::new(t!("recorded on channels"), euros(in_transit)) }
-        }
+        None => Row {
+            cells,
+            tone: Some(Tone::Lead),
+            ..Row::new(t!("recorded on channels"), euros(in_transit)).legend("in-transit")
+        },
     };
 
     let is_stuck = !by_hand && pairs(world).any(|(from, to)| is_held_up(world, from, to, snapshot));
@@ -255,7 +268,10 @@ fn open_channels(world: &World, snapshot: Option<&Snapshot>) -> Row {
     let channels =
         running.filter_map(|bank| recording(snapshot, bank)).flat_map(|recording| &recording.channels);
     let count = channels.filter(|channel| !channel.is_closed).count();
-    Row { tone: Some(Tone::Lead), ..Row::new(t!("channels being recorded"), count.to_string()) }
+    Row {
+        tone: Some(Tone::Lead),
+        ..Row::new(t!("channels being recorded"), count.to_string()).legend("open-channels")
+    }
 }
 
 fn markers(world: &World, snapshot: Option<&Snapshot>) -> Row {
@@ -267,13 +283,17 @@ fn markers(world: &World, snapshot: Option<&Snapshot>) -> Row {
     let held_up = pairs(world).filter(|(from, to)| is_held_up(world, *from, *to, snapshot)).count();
     let tone = (held_up > 0).then_some(Tone::Bad);
     if matches!(missing.len(), 1 | 2) {
-        return Row { tone, ..Row::new(t!("no marker yet on"), missing.join(", ")) };
+        return Row { tone, ..Row::new(t!("no marker yet on"), missing.join(", ")).legend("markers") };
     }
     let all = pairs(world).count();
     if held_up > 0 {
-        return Row { tone, ..Row::new(t!("markers held up"), t!("{count} of {all}", count = held_up, all)) };
+        return Row {
+            tone,
+            ..Row::new(t!("markers held up"), t!("{count} of {all}", count = held_up, all)).legend("held-up")
+        };
     }
     Row::new(t!("markers received"), t!("{count} of {all}", count = all - missing.len(), all))
+        .legend("markers")
 }
 
 fn verdict(world: &World, snapshot: Option<&Snapshot>, total: Option<u64>) -> Note {

@@ -96,7 +96,7 @@ fn transaction(terminal: &Terminal) -> (String, Tone) {
 }
 
 fn line(statement: Statement, reply: impl Into<String>, tone: Option<Tone>) -> Row {
-    Row { tone, ..Row::new(statement.to_string(), reply) }
+    Row { tone, ..Row::new(statement.to_string(), reply).legend("statement") }
 }
 
 fn pending_line(sent: SentStatement) -> Row {

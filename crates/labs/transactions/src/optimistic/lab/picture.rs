@@ -29,7 +29,7 @@ pub fn picture(world: &World) -> Picture {
         Card {
             status: String::new(),
             width: 132,
-            parts: vec![Part::Row(Row::new(t!("timestamp"), issued))],
+            parts: vec![Part::Row(Row::new(t!("timestamp"), issued).legend("oracle"))],
             ..oracle
         }
     };
@@ -117,6 +117,7 @@ fn table(me: NodeId, row: &optimistic::Row) -> Table {
         columns: [""].into_iter().chain(COLUMNS).map(str::to_owned).zip([10, 27, 38, 25]).collect(),
         lines: times.iter().map(line).chain(std::iter::repeat(Vec::new())).take(LINES).collect(),
         lock: times.iter().position(|at| locked == Some(*at)).map(|line| (line, 2)),
+        legend: "columns",
     }
 }
 

@@ -107,7 +107,7 @@ fn orders_card(world: &World, saga: Option<Saga>) -> Card {
             Purpose::Restock => t!("{saga}: new stock", saga),
         },
     );
-    let progress = saga.map_or(Part::Value(String::new(), None), |saga| progress(world, disk, saga));
+    let progress = saga.map_or(Part::Value(String::new(), None, ""), |saga| progress(world, disk, saga));
     let parts = vec![Part::Note(Note::new(name)), progress];
     Card {
         icon,
@@ -123,7 +123,7 @@ fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
     let is_over = orders.is_over(saga);
     let is_aborted = orders.is_aborted(saga);
     if !is_over && world.node(ORDER_SERVICE).state.is_none() {
-        return Part::Value(t!("unfinished").to_owned(), None);
+        return Part::Value(t!("unfinished").to_owned(), None, "unfinished");
     }
     let state = tr(status(is_over, is_aborted));
     let text = match (is_atomic(world), is_aborted) {
@@ -131,7 +131,11 @@ fn progress(world: &World, orders: &Disk, saga: Saga) -> Part {
         (true, false) => state.to_owned(),
         (false, _) => t!("Saga {state}", state),
     };
-    Part::Value(text, if is_aborted { Some(Tone::Candidate) } else { is_over.then_some(Tone::Good) })
+    Part::Value(
+        text,
+        if is_aborted { Some(Tone::Candidate) } else { is_over.then_some(Tone::Good) },
+        if is_atomic(world) { "transaction" } else { "saga" },
+    )
 }
 
 fn customer_card(world: &World, node: NodeId) -> Card {

@@ -50,12 +50,12 @@ fn add_commit_paths(picture: &mut Picture, world: &World) {
 
 fn shard_card(world: &World, me: NodeId) -> Card {
     let shard = &world.node(me).disk.shard;
-    let row = |at, amount| Row::new(format!("{} @ {}", account(me), ms(at)), euros(amount));
+    let row = |at, amount| Row::new(format!("{} @ {}", account(me), ms(at)), euros(amount)).legend("version");
     let pending = shard.entries.iter().filter_map(|entry| match entry.stage {
         Stage::CommitWait(write, s) => Some(row(s, write.euros)),
-        Stage::HasWriteLock(write) | Stage::Prepared(write, _) => {
-            Some(Row::new(t!("{account} pending", account = account(me)), euros(write.euros)))
-        }
+        Stage::HasWriteLock(write) | Stage::Prepared(write, _) => Some(
+            Row::new(t!("{account} pending", account = account(me)), euros(write.euros)).legend("pending"),
+        ),
         _ => None,
     });
     let pending = pending.map(|row| Row { is_locked: true, ..row });

@@ -29,7 +29,7 @@ fn parts(world: &World, account: &Account) -> Vec<Part> {
     let balance = Row {
         tone: is_wrong.then_some(Tone::Bad),
         is_large: true,
-        ..Row::new(story_or_plain(t!("Account"), t!("Value")), format_amount(account.balance))
+        ..Row::new(story_or_plain(t!("Account"), t!("Value")), format_amount(account.balance)).legend("value")
     };
     let check = match account.newest {
         _ if !world.config.fencing => Row::new(t!("doesn't check tokens"), ""),
@@ -48,7 +48,7 @@ fn parts(world: &World, account: &Account) -> Vec<Part> {
             .unwrap_or_default()
     };
     let note = Note { has_two_lines: true, ..Note::toned(trouble, Tone::Bad) };
-    vec![Part::Row(balance), Part::Row(check), Part::Note(note)]
+    vec![Part::Row(balance), Part::Row(check.legend("highest-token")), Part::Note(note)]
 }
 
 /// Returns the token with which a worker's latest request was rejected, if that was recently.

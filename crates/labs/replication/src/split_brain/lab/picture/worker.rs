@@ -32,12 +32,12 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let rejected =
         bank::rejected_token(world, node).filter(|old| token.map_or(is_idle, |token| token == *old));
     let mut token_row = match rejected.or(token) {
-        Some(token) => Row::new(name, token.to_string()),
-        None => Row::new(t!("no lease"), ""),
+        Some(token) => Row::new(name, token.to_string()).legend("token"),
+        None => Row::new(t!("no lease"), "").legend("no-lease"),
     };
     let mut activity = match rejected {
-        Some(_) if has_lost_lease => Row::new(t!("lease"), t!("expired")),
-        Some(_) => Row::new(t!("last request"), t!("rejected")),
+        Some(_) if has_lost_lease => Row::new(t!("lease"), t!("expired")).legend("expired"),
+        Some(_) => Row::new(t!("last request"), t!("rejected")).legend("rejected"),
         None => worker.map(|worker| activity(world, worker)).unwrap_or_default(),
     };
     if rejected.is_some() {
@@ -91,15 +91,15 @@ fn grants(world: &World, worker: &Worker) -> Option<Votes> {
 fn activity(world: &World, worker: &Worker) -> Row {
     let config = world.config;
     match worker.job {
-        Some(Job { step: JobStep::Reading, .. }) => Row::new(t!("reading the value"), ""),
+        Some(Job { step: JobStep::Reading, .. }) => Row::new(t!("reading the value"), "").legend("reading"),
         Some(Job { step: JobStep::Working(read), .. }) => {
-            Row::new(t!("will write"), format_amount(read + config.amount))
+            Row::new(t!("will write"), format_amount(read + config.amount)).legend("working")
         }
         Some(Job { step: JobStep::Writing { balance, .. }, .. }) => {
-            Row::new(t!("writing"), format_amount(balance))
+            Row::new(t!("writing"), format_amount(balance)).legend("writing")
         }
         None if worker.lease.as_ref().is_some_and(|lease| !lease.victims.is_empty()) => {
-            Row::new(t!("waiting for STONITH"), "")
+            Row::new(t!("waiting for STONITH"), "").legend("stonith")
         }
         None => Row::default(),
     }

@@ -37,7 +37,10 @@ pub fn card(world: &World) -> Card {
 
 fn on_disk(disk: &Disk, row: acid::Row) -> Option<Row> {
     let value = disk.pages.get(row.index())?.image.value?;
-    Some(Row { suffix: t!("on disk").to_owned(), ..Row::new(row.title(), value.to_string()) })
+    Some(Row {
+        suffix: t!("on disk").to_owned(),
+        ..Row::new(row.title(), value.to_string()).legend("on-disk")
+    })
 }
 
 /// Returns a row as the running database has it, unless it neither exists nor is about to.
@@ -46,7 +49,8 @@ fn in_memory(database: &Database, disk: &Disk, row: acid::Row) -> Option<Row> {
     let mut cells = Vec::new();
     for open in &database.open {
         if let Some((_, value)) = open.writes.iter().find(|(written, _)| *written == row) {
-            let cell = Cell::new(t!("{tx} sees {value}", tx = open.tx, value), hue(open.client));
+            let cell =
+                Cell::new(t!("{tx} sees {value}", tx = open.tx, value), hue(open.client)).legend("private");
             cells.push(Cell { state: CellState::Pending, ..cell });
         }
     }
@@ -68,7 +72,7 @@ fn in_memory(database: &Database, disk: &Disk, row: acid::Row) -> Option<Row> {
         is_locked: lock.is_some(),
         cells: lock.into_iter().chain(waiter).chain(cells).collect(),
         suffix: suffix.to_owned(),
-        ..Row::new(row.title(), value)
+        ..Row::new(row.title(), value).legend("row")
     })
 }
 
@@ -90,7 +94,7 @@ fn waiter(database: &Database, row: acid::Row) -> Option<Cell> {
     let tx =
         database.open.iter().find_map(|open| covers(open.pending?.request?.on, row).then_some(open.tx))?;
     let text = t!("{tx} waits", tx);
-    Some(Cell { text, state: CellState::Missing, ..Cell::default() })
+    Some(Cell { text, state: CellState::Missing, legend: "waiter", ..Cell::default() })
 }
 
 /// Names the transactions that hold the strongest lock on a row.
@@ -104,7 +108,12 @@ fn lock(database: &Database, row: acid::Row) -> Option<Cell> {
         Mode::Exclusive => t!("write lock: {names}", names),
         Mode::Shared => t!("read lock: {names}", names),
     };
-    Some(Cell { text, hue: (holders.len() == 1).then(|| hue(holders[0].client)), ..Cell::default() })
+    Some(Cell {
+        text,
+        hue: (holders.len() == 1).then(|| hue(holders[0].client)),
+        legend: if mode == Mode::Exclusive { "write-lock" } else { "read-lock" },
+        ..Cell::default()
+    })
 }
 
 /// Shows the newest log records. A crash takes those that haven't been forced to disk.
@@ -123,7 +132,7 @@ pub fn log_card(world: &World) -> Card {
             Record::Checkpoint => t!("checkpoint").to_owned(),
         };
         let state = if index < forced { CellState::Solid } else { CellState::Pending };
-        Cell { text, state, ..Cell::default() }
+        Cell { text, state, legend: "record", ..Cell::default() }
     };
     let cells: Vec<Cell> = disk.log.from(first).zip(first..end).map(cell).collect();
     let name = match first {
@@ -131,7 +140,8 @@ pub fn log_card(world: &World) -> Card {
         _ => t!("write-ahead log (last {count} of {all})", count = RECORDS, all = end),
     };
     let suffix = if forced < end { t!("dashed: in memory") } else { "" }.to_owned();
-    let parts = vec![Part::Row(Row { suffix, ..Row::new(name, "") }), Part::Cells { cells, lines: 1 }];
+    let parts =
+        vec![Part::Row(Row { suffix, ..Row::new(name, "").legend("log") }), Part::Cells { cells, lines: 1 }];
     Card { form: CardForm::Sheet, width: 350, parts, subject: Some(1..2), ..Card::default() }
 }
 

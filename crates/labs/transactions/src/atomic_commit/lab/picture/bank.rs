@@ -21,7 +21,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let is_locked = parts.iter().any(|part| part.locked);
     let subject = if world.config.accounts {
         let suffix = transfer.map(|transfer| change(transfer.change(node))).unwrap_or_default();
-        Row { suffix, ..Row::new(t!("Account"), format!("€{}", disk.balance)) }
+        Row { suffix, ..Row::new(t!("Account"), format!("€{}", disk.balance)).legend("account") }
     } else {
         state(voted, durable_record(disk, bank.is_some()))
     };
@@ -38,7 +38,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let queued = Part::Note(queued.or_else(|| termination(world, node, voted)).unwrap_or_default());
     let (body, footer) = if world.config.is_three_phase() {
         let phase = phase(voted, durable_record(disk, bank.is_some()), world.config);
-        (vec![Part::Row(subject), Part::Row(phase), Part::Note(note), queued], None)
+        (vec![Part::Row(subject), Part::Row(phase.legend("phase")), Part::Note(note), queued], None)
     } else {
         (vec![Part::Row(subject), Part::Note(Note { has_two_lines: true, ..note })], Some(queued))
     };
@@ -68,7 +68,7 @@ fn state(voted: Option<&Participation>, record: Option<Record>) -> Row {
         (None, Some(Event::Decided(Decision::Abort))) => ("abort", Some(Tone::Bad)),
         (None, _) => ("init", None),
     };
-    Row { tone, ..Row::new(t!("State"), tr(word)) }
+    Row { tone, ..Row::new(t!("State"), tr(word)).legend("state") }
 }
 
 /// Says what a bank does, or has done, about a transaction that three-phase commit couldn't finish as usual.

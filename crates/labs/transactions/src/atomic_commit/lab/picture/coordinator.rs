@@ -35,7 +35,11 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let decision = tx.and_then(|tx| decision(me.disk, tx));
     let mut parts = tallies(world, node, tx, active);
     let name = if config.is_three_phase() { t!("3. outcome") } else { t!("on disk") };
-    parts.push(Part::Row(Row { name: name.to_owned(), ..on_disk(me.disk, tx, me.state.is_some()) }));
+    parts.push(Part::Row(Row {
+        name: name.to_owned(),
+        legend: "decision",
+        ..on_disk(me.disk, tx, me.state.is_some())
+    }));
     let timers = active.map(|run| [Timer::Votes(run.tx), Timer::Acks(run.tx)]);
     let card = Card {
         icon: Icon::Flag,

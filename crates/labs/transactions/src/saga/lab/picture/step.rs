@@ -30,11 +30,11 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
         Some(_) => (t!(step: "done").to_owned(), Some(Tone::Good)),
     };
     let is_due = times > 0 && !is_atomic(world) && saga.is_some_and(|saga| has_failed(world, saga));
-    let reversal = |state: &str, tone| Row { tone, ..Row::new(reverse, state) };
+    let reversal = |state: &str, tone| Row { tone, ..Row::new(reverse, state).legend("compensation") };
     let compensation = match event {
         None if !is_atomic(world) && requests(world, step, saga).any(|it| it.signal == Signal::Undo) => {
             let tone = if is_cut_off { Tone::Bad } else { Tone::Candidate };
-            Row { tone: Some(tone), ..Row::new(t!("Cancel step"), t!("waiting")) }
+            Row { tone: Some(tone), ..Row::new(t!("Cancel step"), t!("waiting")).legend("cancel") }
         }
         _ if !is_due => Row::default(),
         Some(Event::Undone(_)) => reversal(t!(step: "done"), Some(Tone::Candidate)),
@@ -54,7 +54,12 @@ pub fn card(world: &World, step: Step, steps: &[Step], saga: Option<Saga>, open:
         tone: Some(if tone == Some(Tone::Bad) { Tone::Bad } else { Tone::Follow }),
         width: 208,
         parts: vec![
-            Part::Row(Row { tone, is_locked, is_large: true, ..Row::new(action, outcome) }),
+            Part::Row(Row {
+                tone,
+                is_locked,
+                is_large: true,
+                ..Row::new(action, outcome).legend(if is_atomic(world) { "part" } else { "step" })
+            }),
             Part::Row(Row { is_large: true, ..compensation }),
             Part::Note(other_saga(world, step, saga, open)),
         ],
