@@ -6,16 +6,21 @@ import { native } from "./support/native.mjs";
 // In KiB, compressed with gzip. A limit can go down but never up: load the new part on demand, or take something else away.
 const LIMITS = { firstPage: 620, raft: 620, otherLabs: 690, embed: 620 };
 
-const FIGURES = /-stage_(charts|lanes)/;
+// The parts that the stage requests with its first frame, if the lab needs them.
+const FIGURES = "-stage_(charts|lanes|cuts)";
 
 // Runs in the page, and notes when the first node appears, even inside an embed's shadow tree.
 function watchForFirstNode(figures) {
   const { fetch } = globalThis;
+  let isOver = false;
   const look = (root) => {
     if (!root.querySelector("[data-node]")) return;
     globalThis.firstNodeAt ??= performance.now();
-    // Only the figures count after this, so don't spend time on loading the panels or playing.
-    globalThis.fetch = (file, options) => (figures.test(file.url ?? file) ? fetch(file, options) : new Promise(() => {}));
+    // Nothing after the figures counts, so don't spend time on loading the panels or playing.
+    globalThis.fetch = (file, options) => {
+      isOver ||= !`${file.url ?? file}`.match(figures);
+      return isOver ? new Promise(() => {}) : fetch(file, options);
+    };
     globalThis.screenIsOff = true;
   };
   const watch = (root) => new MutationObserver(() => look(root)).observe(root, { childList: true, subtree: true });
@@ -34,7 +39,7 @@ async function assertWithin(limit, page) {
   await page.waitForLoadState("networkidle");
   const files = await page.evaluate((figures) =>
     [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
-      .filter(({ name, startTime }) => startTime < globalThis.firstNodeAt || figures.test(name))
+      .filter(({ name, startTime }) => startTime < globalThis.firstNodeAt || name.match(figures))
       .map(({ name, encodedBodySize }) => [name, encodedBodySize / 1024]), FIGURES
   );
   const sizes = [...new Map(files)];

@@ -43,7 +43,9 @@ fn drawing(player: &Player, size: (f64, f64)) -> Drawing {
 /// Returns the shapes of each tally among `shapes`.
 fn tallies_in(shapes: &[Shape]) -> Vec<Shapes> {
     let in_group = |shape: &Shape| match shape {
-        Shape::Group(own, inner) if own.iter().any(|(name, _)| *name == "data-tally") => vec![Shapes(inner.clone())],
+        Shape::Group(own, inner) if own.iter().any(|(name, _)| *name == "data-tally") => {
+            vec![Shapes(inner.clone())]
+        }
         Shape::Group(_, inner) => tallies_in(inner),
         _ => Vec::new(),
     };
@@ -114,7 +116,9 @@ pub fn every_index_that_a_sentence_cites_is_drawn(lab: &'static Lab) {
         let playback = opened(lab);
         let mut player = playback.player_mut();
         player.narrator.omit_remedy();
-        if player.frame().is_swarm() || drawing(&player, SIZES[0]).cards.iter().flatten().all(|it| it.log.is_none()) {
+        if player.frame().is_swarm()
+            || drawing(&player, SIZES[0]).cards.iter().flatten().all(|it| it.log.is_none())
+        {
             return;
         }
         let mut dice = Dice(seed);
@@ -133,7 +137,9 @@ pub fn every_index_that_a_sentence_cites_is_drawn(lab: &'static Lab) {
             let light = Highlights { subject: player.subject(), ..Highlights::default() };
             let drawn = texts(&draw(&player, &layout(&player, SIZES[0]), &light));
             let is_drawn = |number: &u64| {
-                drawn.iter().any(|(text, _)| *text == number.to_string() || cited_positions(text).contains(number))
+                drawn
+                    .iter()
+                    .any(|(text, _)| *text == number.to_string() || cited_positions(text).contains(number))
             };
             // Before the first entry, there is nothing to draw.
             if !cited.iter().filter(|number| **number > 0).all(is_drawn) {
@@ -166,7 +172,8 @@ pub fn a_card_is_grey_exactly_if_its_node_has_crashed(lab: &'static Lab) {
         }
         for (nth, card) in drawing(player, SIZES[0]).cards.iter().enumerate() {
             let Some(CardDrawing { tone, .. }) = card else { continue };
-            let has_crashed = player.frame().nodes.get(nth).is_some_and(|node| node.health == Health::Crashed);
+            let has_crashed =
+                player.frame().nodes.get(nth).is_some_and(|node| node.health == Health::Crashed);
             assert_eq!(*tone == "tone-idle", has_crashed, "card {nth} at {}", player.current_instant());
         }
     });
@@ -183,8 +190,10 @@ fn replicas_that_are_said_to_diverge_look_different() {
                     continue;
                 }
                 let picture = (player.moment().picture)().expect("the lab has a picture");
-                let replicas = player.frame().nodes.iter().filter(|node| !node.glyph.is_client());
-                let bodies: Vec<&Vec<Part>> = replicas.map(|node| &picture.cards[node.id.index()].parts).collect();
+                let frame = player.frame();
+                let replicas = frame.nodes.iter().filter(|node| !node.glyph.is_client());
+                let bodies: Vec<&Vec<Part>> =
+                    replicas.map(|node| &picture.cards[node.id.index()].parts).collect();
                 let differ = bodies.iter().any(|body| body != &bodies[0]);
                 assert!(differ, "{id} {} at {}", scene.id, player.current_instant());
                 checked += 1;
@@ -201,12 +210,19 @@ fn a_sum_never_stands_beside_only_some_of_its_terms() {
         player.seek_time(ms * MS);
         let drawn = texts(&draw(&player, &layout(&player, SIZES[2]), &Highlights::default()));
         for (text, area) in &drawn {
-            let Some(sum) = text.strip_prefix("Σ ").and_then(|sum| sum.parse::<u64>().ok()) else { continue };
-            let is_in_row = |(_, other): &&(String, Rect)| {
-                (other.middle().y - area.middle().y).abs() < 3.0 && (0.0..150.0).contains(&(area.at.x - other.at.x))
+            let Some(sum) = text.strip_prefix("Σ ").and_then(|sum| sum.parse::<u64>().ok()) else {
+                continue;
             };
-            let terms: Vec<u64> = drawn.iter().filter(is_in_row).filter_map(|(it, _)| it.parse().ok()).collect();
-            assert!(terms.is_empty() || terms.iter().sum::<u64>() == sum, "{terms:?} beside {text} at {ms} ms");
+            let is_in_row = |(_, other): &&(String, Rect)| {
+                (other.middle().y - area.middle().y).abs() < 3.0
+                    && (0.0..150.0).contains(&(area.at.x - other.at.x))
+            };
+            let terms: Vec<u64> =
+                drawn.iter().filter(is_in_row).filter_map(|(it, _)| it.parse().ok()).collect();
+            assert!(
+                terms.is_empty() || terms.iter().sum::<u64>() == sum,
+                "{terms:?} beside {text} at {ms} ms"
+            );
         }
     }
 }

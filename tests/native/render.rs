@@ -154,7 +154,9 @@ fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
             }
             let fits = (0.0..=f64::from(width)).contains(&x) && (0.0..=f64::from(height)).contains(&y);
             assert!(fits, "{servers} servers: {:?} at {x} {y}", text.text());
-            names += u32::from(text.text().is_some_and(|text| text.starts_with('n') && text != "noop"));
+            let is_in_tally = text.parent().is_some_and(|group| group.has_attribute("data-tally"));
+            let is_name = text.text().is_some_and(|text| text.starts_with('n') && text != "noop");
+            names += u32::from(is_name && !is_in_tally);
         }
         assert_eq!(names.to_string(), servers, "every server is named");
     }

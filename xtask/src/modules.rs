@@ -213,7 +213,7 @@ const PROGRAMS: &str = "programs";
 const EXAMPLE: &str = "example";
 
 /// The parts that some first frames need, and that therefore must not wait for the parts that load later.
-const EARLY: [&str; 4] = ["home", "links", "stage_charts", "stage_lanes"];
+const EARLY: [&str; 5] = ["home", "links", "stage_charts", "stage_cuts", "stage_lanes"];
 
 /// The file for code that labs other than the first share with the parts that load later.
 const SHARED: &str = "shared";

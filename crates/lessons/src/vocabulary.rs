@@ -279,7 +279,7 @@ fn trim_part(part: &mut Part, keeps: &dyn Fn(&str) -> bool) {
         }
         Part::Note(note) => {
             if !keeps(&note.text) {
-                *note = Note { text: String::new(), tone: None, since: None, until: None, ..*note };
+                *note = Note { has_two_lines: note.has_two_lines, ..Note::default() };
             }
         }
         Part::Gauge(gauge) => {

@@ -8,6 +8,7 @@ use netsplit_catalogue::route;
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::{MS, ServiceState};
 use netsplit_survival::{Finding, Row, Survey, Table};
+use netsplit_text::t;
 use serde_json::json;
 
 const EXAMPLES: &str = "\

@@ -17,7 +17,7 @@ const SWARMS_ONLY = /^crowd$/;
 const SWARM_LABS = ["playground", "gossip", "proof-of-work"];
 
 // A folder's packs are unpacked in order, so the parts that a reader waits for come directly after the lab.
-export const FIRST = ["page", "embed", "links", "stage_charts", "stage_lanes", "stage_input", "controls"];
+export const FIRST = ["page", "embed", "links", "stage_charts", "stage_lanes", "stage_cuts", "stage_input", "controls"];
 const NEXT = ["playground_editor", "lessons", "embed_example", "markdown", "words", "desk"];
 
 /** @param {string} id */

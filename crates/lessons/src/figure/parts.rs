@@ -124,6 +124,8 @@ fn kind_of_part(part: &Part) -> &'static str {
         Part::Note(_) | Part::Divider(..) => NOTES,
         Part::Tags { .. } => "tags",
         Part::Table(_) => "table",
+        // Hiding only one of two parts that take turns would move the card.
+        Part::Tally(votes) if votes.replaces_note => NOTES,
         Part::Tally(_) => VOTES,
         Part::Gauge(_) => "gauge",
         Part::ClockFace(_) => "dial",
@@ -228,11 +230,8 @@ impl Omissions {
         for (nth, mut part) in std::mem::take(&mut card.parts).into_iter().enumerate() {
             if self.hides_part(&part) {
                 // So can a row and a tally at the end, where a blank row isn't drawn.
-                let is_row_high = matches!(
-                    part,
-                    Part::Row(_) | Part::Tally(_) | Part::Note(Note { has_tally_height: true, .. })
-                );
-                let takes_turns = nth + 1 == count && is_row_high;
+                let takes_turns =
+                    nth + 1 == count && (matches!(part, Part::Row(_)) || kind_of_part(&part) == VOTES);
                 card.parts.extend(takes_turns.then(|| Part::Row(Row::default())));
                 continue;
             }

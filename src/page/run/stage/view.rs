@@ -1,9 +1,8 @@
 //! The stage component, which draws nodes, links, cuts and messages, and handles interaction with them.
 
-use super::cuts::heal_buttons_view;
 use super::layout_animation::use_animated_layout;
 use super::node::{NodeCallbacks, NodeCard, NodeFacts};
-use super::parts::{Needs, Parts, use_parts};
+use super::parts::{Partitions, Parts, use_parts};
 use super::pointer::{
     NodeDragOffsets, PointerContext, use_node_click_handler, use_node_key_handler, use_pointer_handlers,
 };
@@ -21,8 +20,8 @@ use netsplit_draw::numbers::px;
 use netsplit_draw::stage::arrange::LayoutRequest;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::content::picture::{staged, with_clocks};
+use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
-use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::messages::tokens::LabelHistory;
@@ -108,10 +107,15 @@ fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDr
     use_memo((animated, offsets.borrow().clone()), |(layout, offsets)| layout.moved(offsets))
 }
 
+/// Lays out the cuts, once the code for that has loaded.
 #[hook]
-fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout) -> Rc<Cuts> {
-    let request = CutsRequest::new(&props.player.get().moment(), picture, layout, &props.light.hidden);
-    use_memo((request, selected_cut(props.selection)), |(request, selected)| Cuts::new(request, *selected))
+fn use_cuts(props: &StageProps, picture: &Picture, layout: &Layout, code: Option<Partitions>) -> Rc<Cuts> {
+    let request =
+        code.map(|it| (it.request)(&props.player.get().moment(), picture, layout, &props.light.hidden));
+    use_memo((request, selected_cut(props.selection)), |(request, selected)| match (code, request) {
+        (Some(code), Some(request)) => (code.cuts)(request, *selected),
+        _ => Cuts::default(),
+    })
 }
 
 /// Returns the node that was focused last, and the callbacks of all nodes.
@@ -143,9 +147,9 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let sites = SITES.get().filter(|_| has_sites);
     let moment = &player.moment();
     let picture = use_picture(props, sites);
-    let Parts { input, painters, is_loading, failure } = use_parts(Needs::of(&picture, has_sites), sites);
+    let Parts { input, partitions, painters, is_loading, failure } = use_parts(moment, &picture, sites);
     let layout = use_layout(&picture, props, &offsets);
-    let cuts = use_cuts(props, &picture, &layout);
+    let cuts = use_cuts(props, &picture, &layout, partitions);
     let reactions = input.map(|it| it.reactions);
     let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights, reactions), offsets);
     let attention = Attention {
@@ -200,7 +204,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| element_view(card(&drawn, frame.nodes[node.index()].health))) }</g>
                     <g class="motes">{ shapes_view(&drawing.messages) }</g>
                     <g class="sending">{ for input.map(|it| shapes_view(&(it.gesture)(&hands, &layout))) }</g>
-                    <g>{ heal_buttons_view(&cuts, names, &props.dispatch) }</g>
+                    <g>{ for partitions.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
                     <g>{ for input.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
                 </g>
             </svg>

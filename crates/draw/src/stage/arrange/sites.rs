@@ -1,8 +1,9 @@
 //! Rearranges a picture for a run with sites. The sites' cards leave their places, and a box for each site takes the
 //! place of the smallest block that held them all. Everything around that block stays as the lab has arranged it.
 
-use super::{FigureRole, has_lanes};
+use super::FigureRole;
 use crate::stage::content::sides::Sides;
+use crate::stage::figures::has_lanes;
 use crate::stage::sites::distances;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Axis, Block, CardId, Figure, Group, NodeId, Note, Picture, RingPlaces, Site, Spacing};

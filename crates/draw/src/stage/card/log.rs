@@ -2,7 +2,6 @@
 //! entries line up.
 
 use super::cells::{cell, cell_width};
-use super::size::LOG_NUMBERS;
 use super::{CardContext, CardDrawing};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -27,6 +26,8 @@ const CELL_PLAIN_MAX: f64 = 68.0;
 const MANY_TERMS: usize = 4;
 /// A label that takes more than this share of its cell is no short term, and can't stand for the cell.
 const TERM_SHARE_MAX: f64 = 0.6;
+/// The height that its indices add to a log. They also reach into the padding above it.
+pub const NUMBERS: f64 = 11.0;
 /// The height of a mark's name below the card, and on its edge.
 const PILL: f64 = 20.0;
 const CRAMPED_PILL: f64 = 16.0;
@@ -142,7 +143,7 @@ impl LogWindow {
 
 pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     let CardContext { grid, name, is_cramped, .. } = cx;
-    let above = if log.is_numbered { LOG_NUMBERS } else { 0.0 };
+    let above = if log.is_numbered { NUMBERS } else { 0.0 };
     let rect = Rect { height: rect.height - above, ..rect.moved(Point::new(0.0, above)) };
     let window = grid.window(log, rect, out.detail == Detail::Line);
     let shown = log.cells.iter().filter_map(|one| Some((one, one.index?, window.slot(one.index?)?)));

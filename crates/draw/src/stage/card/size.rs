@@ -1,7 +1,7 @@
 //! How much room a card takes at each level of detail.
 
 use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
-use super::{clock_room, line_size, outline};
+use super::{clock_room, line_size, log, outline};
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR};
@@ -38,8 +38,6 @@ const SPECK: f64 = 11.0;
 pub const ROW: f64 = 22.0;
 /// The height of a log or a large row.
 pub const TALL_ROW: f64 = 34.0;
-/// The height that its indices add to a log. They also reach into the padding above it.
-pub const LOG_NUMBERS: f64 = 11.0;
 /// The distance from one line of tags to the next.
 pub const TAG_LINE: f64 = 21.0;
 /// The height of a line in a table.
@@ -55,17 +53,17 @@ pub const LOCK_SCALE: f64 = 0.85;
 /// Returns the height of a part, in px.
 fn part_height(part: &Part, card: &Card) -> f64 {
     match part {
-        Part::Log(log) if log.is_numbered => TALL_ROW + LOG_NUMBERS,
+        Part::Log(entries) if entries.is_numbered => TALL_ROW + log::NUMBERS,
         Part::Log(_) => TALL_ROW,
         Part::Table(table) => (table.lines.len() + 1) as f64 * TABLE_LINE,
         Part::Cells { lines, .. } => f64::from(*lines) * (CELL_HEIGHT + GAP) - HAIR,
         Part::Document { lines, .. } => f64::from(*lines) * super::document::LINE,
         Part::Tags { lines, .. } => f64::from(*lines) * TAG_LINE - HAIR,
         Part::Row(row) if row.is_large => TALL_ROW,
+        Part::Tally(votes) if votes.replaces_note => NOTE,
         Part::Row(_) | Part::Tally(_) => ROW,
         Part::Value(..) => VALUE,
         Part::Note(note) if note.has_two_lines => LONG_NOTE,
-        Part::Note(note) if note.has_tally_height => ROW,
         Part::Note(_) | Part::Gauge(_) => NOTE,
         Part::Pieces(_) | Part::Divider(..) => STRIP,
         Part::ClockFace(_) => CLOCK_FACE,

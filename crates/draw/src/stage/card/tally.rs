@@ -136,7 +136,8 @@ fn short_name(name: &str, cards: &[Card]) -> String {
     let font = Font::SmallBold;
     let last_word = name.rsplit(' ').next().unwrap_or(name);
     let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
-    let fitting = [name, last_word, number].into_iter().find(|it| !it.is_empty() && font.width(it) <= NAME_WIDTH);
+    let fitting =
+        [name, last_word, number].into_iter().find(|it| !it.is_empty() && font.width(it) <= NAME_WIDTH);
     let initials = || {
         let mut peers = cards.iter().map(|card| card.title.as_str());
         let fitted = font.fitted_name(name, &mut peers, NAME_WIDTH).replace('…', "");

@@ -41,7 +41,13 @@ impl TimeoutRing {
         let end = middle + Point::clockwise(self.opening + turn) * self.radius;
         let radius = px(self.radius);
         let is_long = u8::from(2.0 * turn > 1.0);
-        let arc = format!("M{} {}A{radius} {radius} 0 {is_long} 1 {} {}", px(start.x), px(start.y), px(end.x), px(end.y));
+        let arc = format!(
+            "M{} {}A{radius} {radius} 0 {is_long} 1 {} {}",
+            px(start.x),
+            px(start.y),
+            px(end.x),
+            px(end.y)
+        );
         if self.is_small() {
             out.circle(middle, self.radius, ("countdown thin ample", tone));
         }

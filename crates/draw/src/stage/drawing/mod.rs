@@ -8,6 +8,8 @@ mod messages;
 mod subject;
 mod waiting;
 
+pub use super::figures::{DrawChart, draw_chart, has_lanes, is_chart};
+
 use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
 use super::content::look::Highlights;
 use super::content::picture::shows_clocks;
@@ -15,7 +17,7 @@ use super::cuts::Cuts;
 use super::cuts::position::CutForm;
 use super::figures::causal_order::{self, Plan};
 use super::figures::groups;
-use super::figures::{self, DrawChart, FigureContext, sequence};
+use super::figures::{self, FigureContext, sequence};
 use super::layout::{Detail, Layout};
 use super::messages::in_flight::Flight;
 use super::messages::tokens::LabelHistory;
@@ -171,7 +173,7 @@ pub type DrawLanes = fn(&Stage, &mut Drawing) -> Option<Vec<Flight>>;
 
 impl Painters {
     pub const ALL: Painters =
-        Painters { sites: Some(draw_sites), charts: Some(figures::draw_chart), lanes: Some(draw_lanes) };
+        Painters { sites: Some(draw_sites), charts: Some(draw_chart), lanes: Some(draw_lanes) };
 }
 
 pub fn draw_sites(stage: &Stage, out: &mut Drawing) {

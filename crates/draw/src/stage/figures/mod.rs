@@ -22,6 +22,7 @@ mod waterfall;
 use super::card::{CardDrawing, note};
 use super::cuts::Cuts;
 use super::layout::{Extent, Layout};
+use super::primitives::geometry::Rect;
 use super::primitives::shape::Shapes;
 use super::route::Route;
 use netsplit_engine::moment::Moment;

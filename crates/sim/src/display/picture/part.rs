@@ -188,8 +188,6 @@ pub struct Note {
     pub until: Option<Micros>,
     /// Whether the note has room for a second line.
     pub has_two_lines: bool,
-    /// Whether the note is as high as a tally, so that one can replace the other.
-    pub has_tally_height: bool,
     /// Empty for a remark that explains itself.
     pub legend: LegendId,
 }
@@ -201,11 +199,6 @@ impl Note {
 
     pub fn toned(text: impl Into<String>, tone: Tone) -> Self {
         Note { tone: Some(tone), ..Note::new(text) }
-    }
-
-    /// Returns the note as a part that takes turns with a tally.
-    pub fn in_place_of_tally(self) -> Part {
-        Part::Note(Note { has_tally_height: true, ..self })
     }
 
     /// Names the note's sentence in the lab's legend.
@@ -228,6 +221,8 @@ pub struct Votes {
     pub label: String,
     /// Fewer words for a narrow card, such as `2 votes`. If this is empty, the label is shortened instead.
     pub short_label: String,
+    /// Whether the tally is only as high as a note, so that it can take turns with one. Otherwise it is as high as a row.
+    pub replaces_note: bool,
 }
 
 impl Votes {
@@ -251,6 +246,11 @@ impl Votes {
         let senders: NodeSet = senders.into_iter().collect();
         let yes = senders.len() as u64;
         Votes { senders, ..Votes::new(words(yes), yes, 0, voters, needed) }
+    }
+
+    /// Returns the tally as a part that takes turns with a note.
+    pub fn in_place_of_note(self) -> Part {
+        Part::Tally(Votes { replaces_note: true, ..self })
     }
 
     /// Returns `Some(true)` once there are enough votes, and `Some(false)` once there can't be.

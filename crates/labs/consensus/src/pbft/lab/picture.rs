@@ -134,22 +134,23 @@ fn client_card(world: &World, node: NodeId) -> Card {
         _ => None,
     };
     let progress = match world.latest_operation(node) {
-        None => Note::new(t!("no request")).in_place_of_tally(),
+        None => Part::Note(Note::new(t!("no request"))),
         Some(operation) if operation.ended.is_none() => {
             let replies = memory.map_or(&[][..], |memory| &memory.replies);
             let matching = replies.iter().map(|one| replies.iter().filter(|other| other.r == one.r));
             let most = matching.max_by_key(|alike| alike.clone().count()).into_iter().flatten();
             let needed = world.config.replies();
             let words = |yes| tn!(yes, "{n} reply", "{n} replies");
-            Part::Tally(Votes::from_senders(most.map(Signed::author), world.config.replicas(), needed, words))
+            Votes::from_senders(most.map(Signed::author), world.config.replicas(), needed, words)
+                .in_place_of_note()
         }
         Some(_) if memory.is_some_and(|memory| memory.taken_in) => {
-            Note::toned(t!("deceived"), Tone::Byzantine).in_place_of_tally()
+            Part::Note(Note::toned(t!("deceived"), Tone::Byzantine))
         }
         Some(operation) if matches!(operation.ended, Some((_, Outcome::Ok(_)))) => {
-            Note::toned(t!("has its result"), Tone::Good).in_place_of_tally()
+            Part::Note(Note::toned(t!("has its result"), Tone::Good))
         }
-        Some(_) => Note::toned(t!("no reply"), Tone::Bad).in_place_of_tally(),
+        Some(_) => Part::Note(Note::toned(t!("no reply"), Tone::Bad)),
     };
     let asked = world.latest_operation(node).map(|operation| match &operation.value {
         Some(value) => format!("{}←{value}", operation.key),

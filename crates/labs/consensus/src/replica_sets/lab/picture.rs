@@ -69,7 +69,7 @@ fn member_card(world: &World, node: NodeId) -> Card {
     });
     let oplog = Part::Log(Log::numbered(cells.collect()));
     let member = world.node(node).state.and_then(ReplicaSet::as_member);
-    let activity = member.map_or_else(|| Note::default().in_place_of_tally(), |it| activity(world, node, it));
+    let activity = member.map_or_else(|| Part::Note(Note::default()), |it| activity(world, node, it));
     let is_primary = member.is_some_and(Member::is_primary);
     let timeout = world.countdown(node, Timer::Election).filter(|_| !is_primary);
     Card { width: 205, timeout, parts: vec![oplog, activity], ..card }
@@ -86,12 +86,8 @@ fn activity(world: &World, node: NodeId, member: &Member) -> Part {
             let holders = holders(&member.peers, write.index, term(node)).chain([node]);
             let words = |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies");
             let needed = world.config.copies_needed();
-            return Part::Tally(Votes::from_senders(
-                holders,
-                world.config.servers.max(needed),
-                needed,
-                words,
-            ));
+            return Votes::from_senders(holders, world.config.servers.max(needed), needed, words)
+                .in_place_of_note();
         }
         (Role::Primary { .. }, _) if world.config.copies_needed() == world.config.write_majority() => {
             Note::new("w: majority").legend("write-concern")
@@ -108,14 +104,14 @@ fn activity(world: &World, node: NodeId, member: &Member) -> Part {
                 }
             };
             let members = world.config.servers;
-            return Part::Tally(Votes::from_senders(votes.iter(), members, majority(members), words));
+            return Votes::from_senders(votes.iter(), members, majority(members), words).in_place_of_note();
         }
         (Role::CatchingUp { .. }, _) => Note::toned(t!("catching up"), Tone::Candidate),
         (Role::Secondary, _) if priority != 1 => Note::new(t!("has priority {priority}", priority)),
         (Role::Secondary, Some(source)) => Note::new(t!("pulls from {source}", source = world.title(source))),
         (Role::Secondary, None) => Note::toned(t!("no sync source"), Tone::Candidate),
     };
-    note.in_place_of_tally()
+    Part::Note(note)
 }
 
 pub fn entry_text(entry: &OplogEntry) -> String {

@@ -11,6 +11,7 @@ use netsplit_sim::{
     PictureContext, Row, Tone,
 };
 use netsplit_text::{msg, t, tn, tr};
+use std::rc::Rc;
 
 type World<'a> = PictureContext<'a, Replica>;
 
@@ -78,7 +79,7 @@ fn card(world: &World, device: NodeId) -> Card {
     });
     let lacking = || {
         let cells = vec![Cell { state: CellState::Pending, ..edit(unseen_difference(world, device)?) }];
-        Some(Row { cells, ..Row::new(t!("lacks"), "") })
+        Some(Row { cells, ..Row::new(t!("lacks"), "").legend("lacking") })
     };
     parts.extend(
         held_back
@@ -96,7 +97,7 @@ fn card(world: &World, device: NodeId) -> Card {
 }
 
 /// Returns an edit that a device lacks, although its note looks the same as that of a device which has the edit.
-fn unseen_difference<'a>(world: &World<'a>, device: NodeId) -> Option<&'a Operation> {
+fn unseen_difference<'a>(world: &World<'a>, device: NodeId) -> Option<&'a Rc<Operation>> {
     let own = world.node(device).disk;
     let mut alike =
         world.ids().map(|other| world.node(other).disk).filter(|other| other.note.looks_like(&own.note));
@@ -183,7 +184,8 @@ fn stretches(text: &Text, ahead: &Text, original: Option<Run>) -> Vec<Cell> {
             Some(cell) => cell.text.push(letter.letter),
             None if hue.is_none() => cells.push(Cell { state, ..plain(letter.letter).legend("letters") }),
             None => {
-                cells.push(Cell { state, ..labelled(letter.letter, id(count, node), node).legend("letters") })
+                let cell = labelled(letter.letter, id(count, node), node);
+                cells.push(Cell { state, legend: "letters", ..cell });
             }
         }
         next = Some(Stamp { count: count + 1, node });

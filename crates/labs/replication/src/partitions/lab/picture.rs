@@ -231,9 +231,10 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let progress = match round.filter(|_| trouble.is_empty()) {
         Some(round) => {
             let words = |yes| tn!(yes, "{n} reply", "{n} replies");
-            Part::Tally(Votes::from_senders(round.replied.iter(), world.config.servers, round.quorum, words))
+            Votes::from_senders(round.replied.iter(), world.config.servers, round.quorum, words)
+                .in_place_of_note()
         }
-        None => Note::toned(trouble, Tone::Bad).in_place_of_tally(),
+        None => Part::Note(Note::toned(trouble, Tone::Bad)),
     };
     let parts = vec![value, progress];
     Card { icon: Icon::Server, status, tone: Some(tone), width: 150, parts, ..world.card(node) }

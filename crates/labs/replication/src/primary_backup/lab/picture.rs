@@ -99,7 +99,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         width: 210,
         parts: vec![
             updates(disk, settled).part(),
-            tally.map_or_else(|| note().in_place_of_tally(), Part::Tally),
+            tally.map_or_else(|| Part::Note(note()), Votes::in_place_of_note),
         ],
         ..card
     }
@@ -120,7 +120,7 @@ fn tally(world: &World, node: NodeId, server: &Server) -> Option<Votes> {
         }
         Role::Primary(primary) => {
             let is_waiting = primary.acknowledged < world.node(node).disk.log.last_index();
-            let backups = primary.copied.iter().filter(|(_, index)| **index > primary.acknowledged);
+            let backups = primary.copied.iter().filter(|(_, index)| *index > primary.acknowledged);
             let holders = backups.map(|(backup, _)| *backup).chain([node]);
             let words = |yes| tn!(yes, "knows of {n} copy", "knows of {n} copies");
             // The note has something more urgent to say.

@@ -77,7 +77,7 @@ fn card(world: &World, bank: NodeId, snapshot: Option<&Snapshot>) -> Card {
     };
     let parts = vec![
         Part::Row(recorded.legend("recorded")),
-        Part::Row(Row::new(t!("has now"), euros(world.node(bank).disk.balance)).legend("balance")),
+        Part::Row(Row::new(t!("has now"), euros(world.node(bank).disk.balance)).legend("current")),
     ];
     let width = if world.config.by_hand { 136 } else { 130 };
     let card = world.card(bank);

@@ -155,13 +155,8 @@ fn the_picture_shows_the_replies_that_led_to_the_decision() {
     assert_eq!(card(&TWO_PHASE, "transfer"), (vec![(2, 0)], "commit T1".to_owned()));
     assert_eq!(card(&TWO_PHASE, "one-no"), (vec![(1, 1)], "abort T1".to_owned()));
     assert_eq!(card(&TWO_PHASE, "cooperative"), (vec![(2, 0)], "commit T1".to_owned()), "after a crash");
-    let rows = |scene| -> Vec<String> {
-        let picture = played(&THREE_PHASE, scene).picture();
-        let value = |part: &Part| if let Part::Row(row) = part { Some(row.value.clone()) } else { None };
-        picture.cards[0].parts.iter().filter_map(value).collect()
-    };
-    assert_eq!(rows("transfer"), ["2 of 2 Yes", "2 of 2 ACKs", "commit T1"]);
-    assert_eq!(rows("split"), ["2 of 2 Yes", "1 of 2 ACKs", "commit T1"]);
+    assert_eq!(card(&THREE_PHASE, "transfer"), (vec![(2, 0), (2, 0)], "commit T1".to_owned()));
+    assert_eq!(card(&THREE_PHASE, "split"), (vec![(2, 0), (1, 0)], "commit T1".to_owned()));
 }
 
 #[test]
@@ -179,7 +174,10 @@ fn a_restarted_coordinator_shows_that_it_has_forgotten_the_replies() {
     };
     // The first crash comes before the decision, which the coordinator then learns from the banks.
     for crash_ms in [170, 500] {
-        assert_eq!(texts(&THREE_PHASE, "", crash_ms), ["forgotten", "forgotten", "commit T1"]);
+        assert_eq!(
+            texts(&THREE_PHASE, "", crash_ms),
+            ["1. vote on T1: forgotten", "2. pre-commit: forgotten", "commit T1"]
+        );
     }
     assert_eq!(texts(&TWO_PHASE, "", 500), ["votes forgotten", "commit T1"]);
     let presumed_abort = texts(&TWO_PHASE, "presumed_abort=on", 150);
