@@ -97,9 +97,9 @@ impl Cuts {
             return;
         }
         let links = self.recently_blocked(moment, layout);
-        let path = |route: &Route| {
-            gaps::interrupted(&route.points(), &self.headings).unwrap_or_else(|| route.path())
-        };
+        let mut words = gaps::for_text(out);
+        words.extend(&self.headings);
+        let path = |route: &Route| gaps::interrupted(&route.points(), &words).unwrap_or_else(|| route.path());
         for BlockedLink { ends: (from, to), stub, continuation } in &links {
             let strong_share = (STRONG_LENGTH / length(&stub.points())).min(STRONG_SHARE_MAX);
             let [faint, strong] = stub.split(1.0 - strong_share);
