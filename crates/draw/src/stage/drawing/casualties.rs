@@ -25,7 +25,8 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
     // A sign on every server, or on dozens of them, would single out none.
     let is_anyone_served =
         frame.nodes.iter().any(|it| it.health == Health::Up && !status.unserved.contains(it.id));
-    let marks_servers = is_anyone_served && !stage.layout.is_crowded();
+    // A server with its side's mark needs no second sign, because that side's heading says what fails.
+    let marks_servers = is_anyone_served && !stage.layout.is_crowded() && stage.cuts.marks.0.is_empty();
     for (node, card) in frame.nodes.iter().zip(cards) {
         let Some(card) = card else { continue };
         if node.health == Health::Up && is_unserved(&status, node.id) && (card.is_person || marks_servers) {
