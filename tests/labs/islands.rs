@@ -1,6 +1,7 @@
 //! Tests of how the stage shows a partition, for arbitrary sides in every lab.
 
 use crate::casualties::count_of_class;
+use crate::frames;
 use crate::stage::{LOW_EMBEDS, SIZES, count, cut, draw, layout, misplaced_texts, raft, texts};
 use netsplit_catalogue::labs;
 use netsplit_draw::stage::card::fitted_layout;
@@ -11,6 +12,7 @@ use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::primitives::geometry::{Point, Rect, distance_to_segment};
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_draw::stage::route::Route;
+use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_kit::script::kill;
@@ -22,6 +24,7 @@ use netsplit_test_support::runs::lab;
 
 /// A laptop, an embed and a phone.
 const DEVICES: [(f64, f64); 3] = [SIZES[0], LOW_EMBEDS[1], SIZES[2]];
+const DESKTOPS: [(f64, f64); 2] = [SIZES[0], SIZES[1]];
 /// The least gap between the sides, in CSS pixels.
 const GAP: f64 = 24.0;
 
@@ -56,7 +59,7 @@ fn faults_of_islands(player: &Player, sides: &[NodeSet], layout: &Layout) -> Vec
     let mut wrong = Vec::new();
     let (drawing, cuts) = draw(player, layout, &Highlights::default());
     let hulls: Vec<Rect> = sides.iter().filter_map(|side| hull(side, layout)).collect();
-    for (nth, one) in hulls.iter().enumerate() {
+    for (nth, one) in hulls.iter().enumerate().filter(|_| layout.tear.is_none()) {
         if hulls[..nth].iter().any(|other| one.gap_to(other) * layout.scale < GAP) {
             wrong.push("two sides are too close".to_owned());
         }
@@ -69,7 +72,10 @@ fn faults_of_islands(player: &Player, sides: &[NodeSet], layout: &Layout) -> Vec
     }
 
     let picture = staged(&player.moment());
-    let is_on_one_side = |(a, b)| layout.island_of(a).is_some() && layout.island_of(a) == layout.island_of(b);
+    let is_on_one_side = |(a, b)| match layout.tear {
+        Some(_) => !cuts.are_apart(a, b),
+        None => layout.island_of(a).is_some() && layout.island_of(a) == layout.island_of(b),
+    };
     let working: Vec<_> = picture.links.iter().filter(|link| is_on_one_side(link.ends)).collect();
     for link in &working {
         let route = Route::between(layout, link.ends.0, link.ends.1).expect("both cards are shown");
@@ -133,6 +139,138 @@ pub fn the_sides_of_any_partition_move_apart_and_return_after_healing(lab: &'sta
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
+/// Returns the label of each split that a lab suggests at its opening, and the run a while after that split.
+fn after_suggested_splits(lab: &'static Lab) -> Vec<(String, Player)> {
+    let play = |(label, inputs): (String, Vec<Input>)| {
+        let mut player = at_opening(lab);
+        for input in &inputs {
+            player.act(input).expect("a suggestion is valid");
+        }
+        let time = a_while(&player) / 2;
+        wait(&mut player, time);
+        (label, player)
+    };
+    suggested_splits(&at_opening(lab)).into_iter().map(play).collect()
+}
+
+fn drawn_texts(player: &Player, layout: &Layout) -> Vec<(String, Rect)> {
+    texts(&draw(player, layout, &Highlights::default()))
+}
+
+pub fn headings_rings_and_parameters_survive_every_suggested_split(lab: &'static Lab) {
+    let mut wrong = Vec::new();
+    for (nth, (label, mut player)) in after_suggested_splits(lab).into_iter().enumerate() {
+        frames::save(&player, &format!("split-{nth}"));
+        let picture = staged(&player.moment());
+        let splits = DESKTOPS.map(|size| layout(&player, size));
+        let words = splits.each_ref().map(|split| drawn_texts(&player, split));
+        player.act(&Input::HealAll).expect("it is always allowed");
+        for ((size, split), words) in DESKTOPS.into_iter().zip(&splits).zip(&words) {
+            let home = layout(&player, size);
+            let groups = home.groups.iter().map(|(group, _)| &picture.groups[usize::from(*group)]);
+            for group in groups.filter(|group| !group.label.is_empty() && count(words, &group.label) == 0) {
+                wrong.push(format!("{label} on {size:?} loses the heading `{}`", group.label));
+            }
+            for index in home.figures.iter().map(|(figure, _)| usize::from(*figure)) {
+                let is_needed = match &picture.figures[index] {
+                    Figure::Note(note) => !note.text.is_empty(),
+                    // These would join cards that can't reach each other.
+                    Figure::Bus | Figure::Stairs { .. } => false,
+                    _ => true,
+                };
+                if is_needed && split.figure(index).is_none() {
+                    wrong.push(format!("{label} on {size:?} loses figure {index}"));
+                }
+            }
+        }
+    }
+    assert!(wrong.is_empty(), "{wrong:#?}");
+}
+
+#[test]
+fn the_suggested_splits_of_a_ring_move_nothing() {
+    for (label, mut player) in after_suggested_splits(lab("quorum")) {
+        let splits = DESKTOPS.map(|size| layout(&player, size));
+        for split in &splits {
+            let (drawing, cuts) = draw(&player, split, &Highlights::default());
+            assert_eq!(attributes(&cuts.shapes, "data-side").len(), 2, "{label}");
+            let cards = split.shown().map(|(_, spot)| spot.room);
+            for area in cards.chain(
+                texts(&(drawing, cuts.clone()))
+                    .into_iter()
+                    .filter(|(text, _)| text.contains("N = 3"))
+                    .map(|(_, area)| area),
+            ) {
+                assert!(!cuts.lines[0].runs_through(area), "{label}: the tear runs through {area:?}");
+            }
+        }
+        player.act(&Input::HealAll).expect("it is always allowed");
+        for (size, split) in DESKTOPS.into_iter().zip(splits) {
+            assert!(Layout { tear: None, ..split } == layout(&player, size), "{label} on {size:?}");
+        }
+    }
+}
+
+#[test]
+fn a_ring_that_no_straight_tear_divides_is_faint_on_each_island() {
+    let mut player = at_opening(lab("quorum"));
+    cut(&mut player, |node| [0, 2, 5].contains(&node));
+    for size in DESKTOPS {
+        let split = layout(&player, size);
+        assert_eq!((split.islands.len(), split.figures.len()), (2, 2), "on {size:?}");
+        for (island, (_, ring)) in split.islands.iter().zip(&split.figures) {
+            assert!(ring.corners().iter().all(|at| island.area.distance_to(*at) == 0.0), "on {size:?}");
+        }
+        let words = drawn_texts(&player, &split);
+        assert_eq!(words.iter().filter(|(text, _)| text.contains("N = 3")).count(), 1, "on {size:?}");
+    }
+}
+
+#[test]
+fn a_dragged_card_stays_on_its_side_of_a_tear() {
+    let (_, player) = after_suggested_splits(lab("quorum")).remove(0);
+    let split = layout(&player, SIZES[0]);
+    let border = split.tear.expect("a tear").border;
+    let moved = split.moved(&[(4, Point::new(600.0, 0.0))].into_iter().collect());
+    assert!(border.depth(&[moved.spots[4].room], border.side_of(split.spots[4].middle())) > 0.0);
+}
+
+#[test]
+fn the_cards_move_before_the_partition_appears() {
+    let mut player = raft(&[]);
+    let home = layout(&player, SIZES[0]);
+    cut(&mut player, |node| node == 1);
+    let split = layout(&player, SIZES[0]);
+    let cuts = |layout: &Layout| draw(&player, layout, &Highlights::default()).1;
+    assert!(cuts(&Layout::between(&home, &split, 0.9)).shapes.0.is_empty());
+    assert_eq!(cuts(&split).lines.len(), 1);
+}
+
+#[test]
+fn a_side_is_tinted_only_if_it_works_and_another_does_not() {
+    let grounds = |player: &Player| {
+        let (_, cuts) = draw(player, &layout(player, SIZES[0]), &Highlights::default());
+        ["island", "island untinted"].map(|class| count_of_class(&cuts.shapes, class))
+    };
+    let mut player = raft(&[]);
+    cut(&mut player, |node| [0, 3].contains(&node));
+    player.seek_time(2_000 * MS);
+    assert_eq!(grounds(&player), [1, 1]);
+    cut(&mut player, |node| node == 1);
+    assert_eq!(grounds(&player), [0, 3]);
+}
+
+#[test]
+fn a_node_on_a_hash_ring_has_only_the_mark_of_its_side() {
+    for (label, player) in after_suggested_splits(lab("chord")) {
+        let split = layout(&player, SIZES[0]);
+        let (drawing, cuts) = draw(&player, &split, &Highlights::default());
+        assert_eq!(cuts.marks.0.len(), split.shown().count(), "{label}");
+        let mut cards = drawing.cards.iter().flatten();
+        assert!(cards.all(|card| count_of_class(&card.contents, "unserved") == 0), "{label}");
+    }
+}
+
 #[test]
 fn the_nodes_of_most_labs_can_move() {
     let can_move = |lab: &&'static Lab| layout(&at_opening(lab), SIZES[0]).strip.is_none();
@@ -158,7 +296,8 @@ fn a_line_that_already_divides_the_cards_becomes_the_gutter() {
 
 #[test]
 fn a_lone_node_leaves_most_of_the_stage_to_the_others() {
-    for (id, others) in [("partitions", 4), ("raft", 6)] {
+    // The lone server of the first lab takes its data centre's heading along.
+    for (id, others, share_max) in [("partitions", 4, 0.42), ("raft", 6, 0.36)] {
         let mut player = Player::new(Setup::new(lab(id), Settings::new(), 1)).expect("valid");
         let rest: NodeSet = (0..=others).filter(|node| *node != 2).map(NodeId).collect();
         player.act(&Input::Cut { sides: vec![vec![NodeId(2)].into(), rest], one_way: false }).expect("a cut");
@@ -166,7 +305,7 @@ fn a_lone_node_leaves_most_of_the_stage_to_the_others() {
         let size = |area: Rect| area.width * area.height;
         let lone = size(split.island_of(NodeId(2).into()).expect("an island"));
         let all: f64 = split.islands.iter().map(|island| size(island.area)).sum();
-        assert!(lone < 0.36 * all, "{id}: {lone} of {all}");
+        assert!(lone < share_max * all, "{id}: {lone} of {all}");
         player.act(&kill(NodeId(2))).expect("a crash");
         assert!(layout(&player, SIZES[0]) == split, "{id}: a crash moves no card");
     }

@@ -45,7 +45,7 @@ pub fn move_card(staging: &mut Staging, step: &Highlights, player: &Player, node
     let unmoved = layout(&Staging { moves: Vec::new(), ..staging.clone() }, step, player);
     let Some(spot) = unmoved.spot(node) else { return };
     let Some(name) = player.node_names().get(node.index()) else { return };
-    let is_split = !unmoved.islands.is_empty();
+    let is_split = !unmoved.islands.is_empty() || unmoved.tear.is_some();
     let by = to - spot.middle();
     staging.moves.retain(|old| old.node != *name || old.is_split != is_split);
     staging.moves.push(CardMove { node: name.clone(), right: by.x as i16, down: by.y as i16, is_split });

@@ -111,7 +111,8 @@ impl Flow<'_> {
 
     fn ring(&self, cards: &[CardId], places: &RingPlaces, shape: RingShape) -> Ring {
         let sizes = cards.iter().map(|card| self.card_size(*card));
-        Ring::new(sizes.fold(Point::default(), Point::max), cards.len(), places, shape, self.options.detail)
+        let largest = sizes.fold(Point::default(), Point::max);
+        Ring::new(largest, cards.len(), places, shape, self.options.detail, self.home.is_some())
     }
 
     pub fn extent(&self, tree: &Tree) -> Extent {

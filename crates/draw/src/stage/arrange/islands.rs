@@ -97,11 +97,19 @@ impl Splitter<'_> {
         charts.tree(block, usize::MAX).is_some()
     }
 
-    /// Returns the group that holds the cards of all sides, and so goes around all islands.
+    /// Returns the group that goes around all islands: one that holds all their cards, or a heading that several share.
     fn caption(&self) -> Option<u16> {
-        let areas = self.request().islands.iter().flatten().filter_map(|card| self.home.spot(*card));
-        let holds_all = |group: &Rect| areas.clone().all(|spot| group.overlaps(&spot.body));
-        self.home.groups.iter().find(|(_, area)| holds_all(area)).map(|(group, _)| *group)
+        let request = self.request();
+        let is_caption = |(group, area): &&(u16, Rect)| {
+            let is_inside = |card: &CardId| self.home.spot(*card).map(|spot| area.overlaps(&spot.body));
+            let is_heading =
+                request.keeps_groups && request.headings.contains(group) && !request.is_site(*group);
+            let sides =
+                request.islands.iter().filter(|cards| cards.iter().any(|it| is_inside(it) == Some(true)));
+            is_heading && sides.count() > 1
+                || request.islands.iter().flatten().all(|it| is_inside(it) != Some(false))
+        };
+        self.home.groups.iter().find(is_caption).map(|(group, _)| *group)
     }
 
     fn measured(&self, variants: Vec<Variant>) -> Vec<Measured> {
@@ -135,11 +143,12 @@ impl Splitter<'_> {
     fn island_variants(&self, side: usize, axis: Axis) -> Vec<Measured> {
         let caption = self.caption();
         let is_own = |card: CardId| self.side_of(card) == Some(side);
-        // The same outline on two islands would read as two groups, unless nodes join and leave it or it is a site.
+        let request = self.request();
         let keeps_group = |group: u16, inner: &Block| {
             let is_whole = !self.has_chart(inner) && self.cards_in(inner).into_iter().all(is_own);
-            let is_divisible =
-                self.request().changing_groups.contains(&group) || self.request().is_site(group);
+            let is_divisible = request.keeps_groups && !self.has_chart(inner)
+                || request.changing_groups.contains(&group)
+                || request.is_site(group);
             Some(group) != caption && (is_whole || is_divisible)
         };
         let space_for = |line: Axis, block: &Block| {
@@ -150,7 +159,10 @@ impl Splitter<'_> {
         };
         let own = Selection {
             keeps_card: &is_own,
-            keeps_figure: &|figure| self.role(figure) == FigureRole::Repeated,
+            keeps_figure: &|figure| match self.role(figure) {
+                FigureRole::Ring => request.keeps_groups,
+                role => role == FigureRole::Repeated,
+            },
             keeps_group: &keeps_group,
             ..self.everything()
         };

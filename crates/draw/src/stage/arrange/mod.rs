@@ -21,7 +21,7 @@ use super::layout::{Extent, LEGEND_HEIGHT};
 use crate::stage::primitives::geometry::{Insets, Point};
 use crate::stage::primitives::measures::PADDING;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Block, CardId, Figure, NodeId, Picture, SortedMap};
+use netsplit_sim::{Block, CardId, Figure, Group, NodeId, Picture, SortedMap};
 
 /// The space in which a picture is drawn.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -42,6 +42,9 @@ enum FigureRole {
     Repeated,
     /// It takes no room, and follows the cards.
     BetweenCards,
+    /// It joins the cards of a ring, which stay in their places if a straight tear can divide them. Otherwise each
+    /// island gets its own.
+    Ring,
     /// It only makes sense while all cards are together.
     Dropped,
     /// The cards' places are its meaning, so they don't move.
@@ -56,7 +59,8 @@ impl FigureRole {
             }
             Figure::LogAxis { .. } => FigureRole::Repeated,
             Figure::Arrows(_) | Figure::Channels(_) => FigureRole::BetweenCards,
-            Figure::Band { .. } | Figure::Bus | Figure::Stairs { .. } => FigureRole::Dropped,
+            Figure::Band { .. } => FigureRole::Ring,
+            Figure::Bus | Figure::Stairs { .. } => FigureRole::Dropped,
             Figure::Note(note) if note.text.is_empty() => FigureRole::Dropped,
             _ => FigureRole::Chart,
         }
@@ -85,6 +89,10 @@ pub struct LayoutRequest {
     figures: Vec<FigureSize>,
     /// The indices of the groups that nodes join and leave.
     changing_groups: Vec<u16>,
+    /// The indices of the groups that are only a heading.
+    headings: Vec<u16>,
+    /// Whether the islands keep the groups and the ring that the partition divides. A small stage can lack the room.
+    keeps_groups: bool,
     /// See [`Picture::first_site_group`].
     first_site_group: Option<u16>,
     /// The width that each group needs for its heading, in px. A heading can change during a run, and is written to
@@ -129,22 +137,24 @@ impl LayoutRequest {
             role: FigureRole::of(figure),
             is_chart: matches!(figure, Figure::Note(_)) || FigureRole::of(figure) == FigureRole::Chart,
         };
+        let groups = |is_wanted: fn(&Group) -> bool| {
+            (0..).zip(&picture.groups).filter(|(_, group)| is_wanted(group)).map(|(nth, _)| nth).collect()
+        };
+        let has_role = |role| picture.figures.iter().any(|figure| FigureRole::of(figure) == role);
         LayoutRequest {
             viewport,
             arrangements: picture.arrangements.clone(),
             cards: CardSize::all(&picture.cards),
             figures: picture.figures.iter().map(size).collect(),
-            changing_groups: (0..)
-                .zip(&picture.groups)
-                .filter(|(_, it)| it.members.is_some())
-                .map(|(nth, _)| nth)
-                .collect(),
+            changing_groups: groups(|group| group.members.is_some()),
+            headings: groups(|group| group.is_heading),
+            keeps_groups: !picture.groups.is_empty() || has_role(FigureRole::Ring),
             first_site_group: picture.first_site_group,
             heading_widths: Vec::new(),
             has_curved_links: picture.has_curved_links,
             hidden: hidden.to_vec(),
             lane_figure: picture.figures.iter().position(figures::has_lanes),
-            is_fixed: picture.figures.iter().any(|figure| FigureRole::of(figure) == FigureRole::Fixed),
+            is_fixed: has_role(FigureRole::Fixed),
             is_partitioned: false,
             is_presenting: false,
             is_outline: false,
@@ -218,9 +228,11 @@ impl LayoutRequest {
         self.first_site_group.is_some_and(|first| group >= first)
     }
 
-    /// Returns the cards of a tree in plain rows, unless that would take them out of their sites.
+    /// Returns the cards of a tree in plain rows, unless that would take them out of their sites, or cost an
+    /// island a group that it has to keep.
     fn grids(&self, tree: &tree::Tree) -> Vec<tree::Variant> {
-        if self.first_site_group.is_some() { Vec::new() } else { tree::grids(tree) }
+        let loses_group = self.keeps_groups && !self.islands.is_empty() && tree.has_group();
+        if self.first_site_group.is_some() || loses_group { Vec::new() } else { tree::grids(tree) }
     }
 
     /// Gives up detail, but not the subject, so that words are 20 px high. An example keeps its picture.

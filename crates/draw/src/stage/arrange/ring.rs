@@ -17,6 +17,8 @@ const CROWD: usize = 20;
 const NARROW_CARD: f64 = 120.0;
 /// The width of the last of three rows, as a share of the middle one.
 const BASE: f64 = 0.82;
+/// How far a circle is stretched to fill its island, which gives messages room between the cards.
+const ISLAND_STRETCH_MAX: f64 = 1.4;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum RingShape {
@@ -101,10 +103,19 @@ pub struct Ring {
     /// The smallest radii at which no two cards touch.
     radii: Point,
     is_circle: bool,
+    /// The greatest ratio of a circle's radii.
+    stretch_max: f64,
 }
 
 impl Ring {
-    pub fn new(card: Point, count: usize, places: &RingPlaces, shape: RingShape, detail: Detail) -> Self {
+    pub fn new(
+        card: Point,
+        count: usize,
+        places: &RingPlaces,
+        shape: RingShape,
+        detail: Detail,
+        is_on_island: bool,
+    ) -> Self {
         let unit = Rect::around(Point::default(), 2.0, 2.0);
         let (points, is_circle) = match places {
             RingPlaces::Free => (shape.places(count), false),
@@ -118,6 +129,7 @@ impl Ring {
         let is_airy = count == 3 && card.x < NARROW_CARD && detail == Detail::Full && !is_circle;
         let gap = match detail {
             _ if is_airy => Point::new(96.0, 50.0),
+            _ if is_circle && is_on_island => Point::new(20.0, 12.0),
             Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => {
                 Point::new(26.0, 6.0)
             }
@@ -133,10 +145,11 @@ impl Ring {
             RingShape::ThreeRows => need.x / need.y / (2.0 * BASE),
             RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
         };
-        // A circle has something drawn inside it.
+        // A circle has something drawn inside it, except on an island.
         let least = match detail {
             _ if is_airy => 80.0,
             _ if !is_circle => 0.0,
+            _ if is_on_island => 0.6 * card.x,
             Detail::Full => 150.0,
             Detail::Line => 84.0,
             _ => 100.0,
@@ -154,7 +167,8 @@ impl Ring {
         // Specks may touch, because a circle that doesn't fit on a phone would be cut off.
         let most = if is_circle && detail == Detail::Speck { 150.0 } else { f64::MAX };
         let radius = pairs.fold(least, f64::max).min(most);
-        Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle }
+        let stretch_max = if is_on_island { ISLAND_STRETCH_MAX } else { 1.0 };
+        Ring { places: points, card, radii: Point::new(radius * aspect, radius), is_circle, stretch_max }
     }
 
     /// Returns the bounds of the places. A circle is always shown whole.
@@ -186,7 +200,8 @@ impl Ring {
         let radius = |room: f64, span: f64| if span < 1e-6 { 0.0 } else { room / span };
         let x = radius(rect.width - self.card.x, span.width);
         let y = radius(rect.height - self.card.y, span.height);
-        let (x, y) = if self.is_circle { (x.min(y), x.min(y)) } else { (x, y) };
+        let (x, y) =
+            if self.is_circle { (x.min(y * self.stretch_max), y.min(x * self.stretch_max)) } else { (x, y) };
         let stretched = |point: Point| Point::new(point.x * x, point.y * y);
         let middle = rect.middle() - stretched(span.middle());
         (
@@ -194,6 +209,10 @@ impl Ring {
             self.places.iter().map(|at| middle + stretched(*at)).collect(),
         )
     }
+}
+
+pub fn even_places(count: usize) -> RingPlaces {
+    RingPlaces::At((0..count).map(|nth| (1_000 * nth / count) as u16).collect())
 }
 
 /// Keeps the places of only those cards that are shown.

@@ -6,10 +6,11 @@ use super::tree::{Options, Selection, Tree, Variant};
 use super::{FigureRole, FigureSize, LayoutRequest, Viewport};
 use crate::numbers::within;
 use crate::stage::card::CardSize;
+use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Insets, Point, Rect};
 use crate::stage::primitives::measures::HAIR;
-use netsplit_sim::Block;
+use netsplit_sim::{Block, CardId};
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.
 const MARGIN_PHONE: f64 = 8.0;
@@ -34,6 +35,8 @@ const SCALE_STEPS: f64 = 20.0;
 const ISLAND_SCALES: [f64; 7] = [2.4, 1.95, PROJECTOR_SCALE, 1.5, PROJECTOR_CELL_SCALE, AIR, 1.0];
 /// A picture shrinks only on a stage that is narrower or lower than this, in px.
 const SMALL_STAGE: (f64, f64) = (340.0, 300.0);
+/// A stage that is at least this wide and high, in px, is a desktop's.
+const LARGE_STAGE: (f64, f64) = (800.0, 420.0);
 /// The scales to try when a stage is too small for any arrangement.
 const SHRUNK_SCALES: [f64; 5] = [0.9, 0.8, 0.7, 0.6, 0.5];
 /// The scales to try when an example's own words leave no room for the subject.
@@ -133,16 +136,49 @@ impl LayoutRequest {
         if self.islands.iter().filter(is_shown).count() < 2 {
             return home;
         }
-        let divide = |request: &Self, nth| Search { request, home: Some((&home, nth)), strip: 0.0 }.run().0;
-        let usual = divide(self, arrangement);
-        if usual.detail.shows_subject() || !home.detail.shows_subject() {
-            return usual;
+        if let Some(tear) = self.tear(&home) {
+            return Layout { tear: Some(tear), ..home };
         }
-        // The margins go before the subject does, and so do the cards that the lab's later arrangements leave out.
-        let tight =
-            Self { viewport: Viewport { insets: Insets::both(HAIR), ..self.viewport }, ..self.clone() };
-        let is_better = |it: &Layout| it.detail.shows_subject() && it.figures.len() >= usual.figures.len();
-        (arrangement..self.arrangements.len()).map(|nth| divide(&tight, nth)).find(is_better).unwrap_or(usual)
+        let grouped = self.divide(&home, arrangement);
+        let is_legible = !self.is_presenting || grouped.scale >= PROJECTOR_CELL_SCALE;
+        if grouped.detail == Detail::Full && is_legible {
+            return grouped;
+        }
+        let bare = Self { keeps_groups: false, ..self.clone() };
+        let mut best = if self.keeps_groups { bare.divide(&home, arrangement) } else { grouped.clone() };
+        if !best.detail.shows_subject() && home.detail.shows_subject() {
+            // The margins go before the subject does, and so do the cards that the lab's later arrangements leave out.
+            let tight = Self { viewport: Viewport { insets: Insets::both(HAIR), ..self.viewport }, ..bare };
+            let is_better = |it: &Layout| it.detail.shows_subject() && it.figures.len() >= best.figures.len();
+            let mut later = (arrangement..self.arrangements.len()).map(|nth| tight.divide(&home, nth));
+            best = later.find(is_better).unwrap_or(best);
+        }
+        // On a large stage, the groups are worth the cards' secondary rows, but not a projector's large text.
+        let (width, height) = self.viewport.size;
+        let is_large = width >= LARGE_STAGE.0 && height >= LARGE_STAGE.1;
+        let is_affordable = grouped.detail <= best.detail || is_large && grouped.detail == Detail::Compact;
+        let loses_nothing =
+            grouped.figures.len() >= best.figures.len() && (is_legible || grouped.scale >= best.scale);
+        if is_affordable && loses_nothing { grouped } else { best }
+    }
+
+    /// Divides the arrangement with this index into islands.
+    fn divide(&self, home: &Layout, arrangement: usize) -> Layout {
+        Search { request: self, home: Some((home, arrangement)), strip: 0.0 }.run().0
+    }
+
+    /// Returns the straight tear that draws the partition without moving a card, if the picture is a ring.
+    fn tear(&self, home: &Layout) -> Option<Tear> {
+        let [first, second] = &self.islands[..] else { return None };
+        let rooms = |cards: &[CardId]| cards.iter().filter_map(|card| Some(home.spot(*card)?.room)).collect();
+        let sides: [Vec<Rect>; 2] = [rooms(first), rooms(second)];
+        // A chart or a card that is on neither side would seem to be on one.
+        let [(figure, _)] = home.figures[..] else { return None };
+        let is_ring = self.figures[usize::from(figure)].role == FigureRole::Ring;
+        if !is_ring || sides[0].len() + sides[1].len() < home.shown().count() {
+            return None;
+        }
+        Tear::new(&sides, self.room().scaled(1.0 / home.scale))
     }
 
     fn fill_at_scale(&self, scale: f64) -> Layout {

@@ -1,8 +1,8 @@
 //! The ways to arrange some of a picture: the lab's own arrangements, without what is left out, wrapped in
 //! several ways and with rings of several shapes.
 
-use super::LayoutRequest;
-use super::ring::{RingShape, places_of_shown};
+use super::ring::{RingShape, even_places, places_of_shown};
+use super::{FigureRole, LayoutRequest};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::Point;
 use netsplit_sim::{Axis, Block, CardId, RingPlaces, Spacing};
@@ -56,6 +56,14 @@ impl Tree {
             Tree::Group(_, inner) => inner.cards(),
             Tree::Ring { cards, .. } => cards.clone(),
             Tree::Islands(_, islands) => islands.iter().flat_map(|(_, tree)| tree.cards()).collect(),
+        }
+    }
+
+    /// Returns whether a group or a drawn ring holds some of the cards together.
+    pub fn has_group(&self) -> bool {
+        match self {
+            Tree::Line(_, _, trees) => trees.iter().any(Tree::has_group),
+            _ => matches!(self, Tree::Group(..) | Tree::Ring { figure: Some(_), .. }),
         }
     }
 }
@@ -163,9 +171,14 @@ impl<'a> Selection<'a> {
             Block::Ring { cards, places, figure } => {
                 let is_split = !self.request.islands.is_empty();
                 let shown = cards.iter().map(|card| self.shows(*card));
-                let places = if is_split { RingPlaces::Free } else { places_of_shown(places, shown) };
-                let cards: Vec<_> = cards.iter().copied().filter(|card| self.shows(*card)).collect();
                 let figure = figure.filter(|figure| (self.keeps_figure)(*figure));
+                let places = match figure {
+                    _ if !is_split => places_of_shown(places, shown),
+                    // The ring that is drawn on an island has gaps where the other sides' cards were.
+                    Some(_) => places_of_shown(&even_places(cards.len()), shown),
+                    None => RingPlaces::Free,
+                };
+                let cards: Vec<_> = cards.iter().copied().filter(|card| self.shows(*card)).collect();
                 (!cards.is_empty()).then_some(Tree::Ring {
                     cards,
                     places,
@@ -177,9 +190,23 @@ impl<'a> Selection<'a> {
         }
     }
 
+    /// Returns the first of `blocks` if it is only a heading over a gap, and the block that it leads to stays.
+    fn leading_heading(&self, blocks: &[Block]) -> Option<Tree> {
+        let [block @ Block::Group(_, inner), next, ..] = blocks else { return None };
+        let Block::Figure(figure) = **inner else { return None };
+        let is_gap = self.request.figures.get(usize::from(figure))?.role == FigureRole::Dropped;
+        if !is_gap || !self.request.keeps_groups || self.tree(next, usize::MAX).is_none() {
+            return None;
+        }
+        Selection::everything(self.request, self.options).tree(block, usize::MAX)
+    }
+
     fn line(&self, axis: Axis, spacing: Spacing, blocks: &[Block], wrap: usize) -> Option<Tree> {
-        let tree = |block| self.tree(block, wrap).or_else(|| (self.space_for)(axis, block).map(Tree::Space));
-        let trees: Vec<Tree> = blocks.iter().filter_map(tree).collect();
+        let mut trees = Vec::new();
+        for (nth, block) in blocks.iter().enumerate() {
+            let tree = self.tree(block, wrap).or_else(|| self.leading_heading(&blocks[nth..]));
+            trees.extend(tree.or_else(|| (self.space_for)(axis, block).map(Tree::Space)));
+        }
         // The numbers above some logs mean nothing without those logs.
         let stands_alone = |tree: &Tree| match tree {
             Tree::Space(_) => false,

@@ -89,6 +89,7 @@ fn grown(
     taken.retain(|area| !has_person(area));
     taken.extend(layout.groups.iter().map(|(_, area)| Rect { height: GROUP_LABEL_HEIGHT - GAP, ..*area }));
     taken.extend(layout.islands.iter().map(|island| island.heading).chain(layout.strip));
+    taken.extend(layout.tear.iter().flat_map(|tear| tear.headings));
     taken.extend_from_slice(attachments);
     let is_free = |(rect, ..): &Place| {
         let rect = rect.moved(card.body.at);

@@ -1,13 +1,14 @@
-//! Says what each side of a partition can still do: on its island, or else in a strip above cards that can't move.
+//! Says what each side of a partition can still do: on its island, beside a tear, or in a strip above the cards.
 
 use crate::stage::content::sides::Sides;
+use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Island, Layout};
-use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::geometry::{Point, Rect, clipped, path};
 use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
-use crate::stage::primitives::shape::{Align, Shapes, Style, side_class};
+use crate::stage::primitives::shape::{Align, Shapes, Style, ink, side_class};
 use crate::stage::primitives::text::Font;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Health, NodeId, NodeSet, Picture, ServiceState, SideNote, Site, names_in_words};
+use netsplit_sim::{Health, NodeId, NodeSet, Picture, ServiceState, SideNote, Site, Tone, names_in_words};
 use netsplit_text::{capital, t};
 
 /// A heading names at most this many nodes, and counts any more.
@@ -16,12 +17,16 @@ const NAMES_MAX: usize = 2;
 /// and a bar. A disc or a diamond would look like a message.
 const MARKS: [&str; 4] = ["M-5 -5H5V5H-5Z", "M0 -7L7 6H-7Z", "M0 7L7 -6H-7Z", "M-7 -3H7V3H-7Z"];
 const MARK_SCALE: f64 = 1.25;
+/// The greatest distance between a tear and the edges of its sides, in px.
+const TEAR_MARGIN: f64 = 12.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Heading {
     text: String,
     /// `None` if the lab doesn't say.
     is_working: Option<bool>,
+    /// Whether the side works although another doesn't. A tint on every side would tell none from the others.
+    is_tinted: bool,
     /// The short names of the side's nodes, for `data-side`. A swarm has too many.
     names: String,
 }
@@ -33,17 +38,18 @@ impl Heading {
             let (text, is_working) = words(moment, picture, sides, nth);
             let named = sides.all[nth].iter().filter(|_| !moment.frame.is_swarm());
             let names: Vec<&str> = named.map(|it| &*moment.names.short[it.index()]).collect();
-            Heading { text: capital(&text), is_working, names: names.join(" ") }
+            Heading { text: capital(&text), is_working, is_tinted: false, names: names.join(" ") }
         };
-        (0..sides.all.len()).map(heading).collect()
+        let mut all: Vec<Heading> = (0..sides.all.len()).map(heading).collect();
+        let do_sides_differ = all.iter().any(|it| it.is_working != Some(true));
+        for heading in &mut all {
+            heading.is_tinted = do_sides_differ && heading.is_working == Some(true);
+        }
+        all
     }
 
-    fn tone(&self) -> &'static str {
-        match self.is_working {
-            Some(true) => "tone-good",
-            Some(false) => "tone-bad",
-            None => "tone-idle",
-        }
+    fn ground(&self) -> Style {
+        if self.is_tinted { ("island", "tone-good") } else { ("island untinted", "") }
     }
 
     fn attributes(&self) -> Vec<(&'static str, String)> {
@@ -51,29 +57,44 @@ impl Heading {
         [("data-side", self.names.clone())].into_iter().chain(works).collect()
     }
 
-    fn write(&self, out: &mut Shapes, room: Rect) {
+    /// Writes the heading into the corner of `room` that is furthest from the point `inside`.
+    fn write(&self, out: &mut Shapes, room: Rect, inside: Point) {
         let font = if Font::Bold.width(&self.text) <= room.width { Font::Bold } else { Font::SmallBold };
         let lines = if room.height > 2.0 * font.height() + HAIR {
             font.two_lines(&self.text, room.width)
         } else {
             vec![font.fitted(&self.text, room.width)]
         };
-        let ink: Style = if self.is_working.is_some() { ("toned", self.tone()) } else { ("", "") };
+        let ink = ink(self.is_working.map(|works| if works { Tone::Good } else { Tone::Bad }), "");
+        let (x, align) =
+            if inside.x < room.at.x { (room.right(), Align::End) } else { (room.at.x, Align::Start) };
+        let top =
+            if inside.y < room.at.y { room.bottom() - font.height() * lines.len() as f64 } else { room.at.y };
         for (nth, line) in lines.iter().enumerate() {
-            let at = room.at + Point::new(0.0, font.height() * (nth as f64 + 0.5));
-            out.text(line, at, Align::Start, font, ink);
+            out.text(line, Point::new(x, top + font.height() * (nth as f64 + 0.5)), align, font, ink);
         }
     }
 
     pub fn draw_island(&self, out: &mut Shapes, island: &Island) {
         let mut shapes = Shapes::default();
-        shapes.rect(island.area, LARGE_CORNER, ("island", self.tone()));
+        shapes.rect(island.area, LARGE_CORNER, self.ground());
         let room = island.heading.widened(-PADDING).moved(Point::new(0.0, GAP));
-        self.write(&mut shapes, room);
+        self.write(&mut shapes, room, room.at);
         out.group(self.attributes(), shapes);
     }
 
-    /// Draws the heading of side `nth` in `room`, and tints its `members`. Their marks go above the cards.
+    pub fn draw_beside_tear(&self, out: &mut Shapes, tear: &Tear, side: usize) {
+        let inwards = tear.border.towards(side);
+        let shore = tear.border.at + inwards * (tear.border.clearance - HAIR).min(TEAR_MARGIN);
+        let far = inwards * tear.area.size().length();
+        let [start, end] = [shore - far.turned(), shore + far.turned()];
+        let mut shapes = Shapes::default();
+        shapes.path(path(&clipped(&[start, end, end + far, start + far], &tear.area), true), self.ground());
+        self.write(&mut shapes, tear.headings[side].inflated(-GAP).widened(-GAP), tear.area.middle());
+        out.group(self.attributes(), shapes);
+    }
+
+    /// Draws the heading of side `nth` in `room`, and gives its `members` the side's mark, above their cards.
     pub fn draw_in_strip(
         &self,
         out: &mut Shapes,
@@ -86,13 +107,16 @@ impl Heading {
         let mark = MARKS[nth % MARKS.len()];
         let mut shapes = Shapes::default();
         for spot in members.iter().filter_map(|node| layout.spot(node)) {
-            shapes.rect(spot.body.inflated(GAP + 1.0), LARGE_CORNER, ("member", side_class(nth)));
-            marks.icon(mark, spot.body.at, MARK_SCALE, ("side-mark", side_class(nth)));
+            // The corner of a disc's bounds lies outside the disc.
+            let is_round = spot.body.width == spot.body.height;
+            let at = spot.body.at.towards(spot.middle(), if is_round { 0.2 } else { 0.0 });
+            marks.icon(mark, at, MARK_SCALE, ("side-mark", side_class(nth)));
         }
         let first_line = room.at + Point::new(PADDING, HAIR + Font::Bold.height() / 2.0);
         shapes.icon(mark, first_line, MARK_SCALE, ("side-mark", side_class(nth)));
         let indent = Point::new(SPACE + GAP, HAIR);
-        self.write(&mut shapes, Rect { width: room.width - indent.x - PADDING, ..room.moved(indent) });
+        let words = Rect { width: room.width - indent.x - PADDING, ..room.moved(indent) };
+        self.write(&mut shapes, words, words.at);
         out.group(self.attributes(), shapes);
     }
 

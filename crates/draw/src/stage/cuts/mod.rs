@@ -11,7 +11,7 @@ use super::card::fitted_layout;
 use super::content::sides::Sides;
 use super::layout::Layout;
 use super::primitives::geometry::{Point, Rect, length, path, point_at};
-use super::primitives::measures::{GAP, PADDING, SPACE};
+use super::primitives::measures::{GAP, HAIR, PADDING, SPACE};
 use super::primitives::shape::{Align, Shapes, side_class};
 use super::primitives::text::Font;
 use super::route::Route;
@@ -47,7 +47,7 @@ pub struct CutsRequest {
 impl CutsRequest {
     /// `hidden` are the nodes that a lesson hides.
     pub fn new(moment: &Moment, picture: &Picture, layout: &Layout, hidden: &[NodeId]) -> Self {
-        if moment.frame.cuts.is_empty() {
+        if moment.frame.cuts.is_empty() || layout.is_parting {
             return CutsRequest::default();
         }
         Self::with_sides(moment, picture, fitted_layout(layout, picture), Sides::of(moment, picture, hidden))
@@ -102,12 +102,13 @@ impl Cuts {
         }
         let island = |node: usize| {
             let side = sides.of_node(node.into())?;
-            layout.islands.iter().position(|island| island.side == side)
+            layout.tear.map(|_| side).or_else(|| layout.islands.iter().position(|island| island.side == side))
         };
+        let gutters = layout.islands.windows(2).map(|pair| pair[0].gutter_line(&pair[1]));
         let mut out = Cuts {
             lines: cuts.iter().map(|cut| CutLine::new(cut, sides, layout, *nodes)).collect(),
             islands: (0..*nodes).map(island).collect(),
-            gutters: layout.islands.windows(2).map(|pair| pair[0].gutter_line(&pair[1])).collect(),
+            gutters: gutters.chain(layout.tear.map(|tear| tear.line())).collect(),
             hosts: hosts.clone(),
             selected,
             ..Cuts::default()
@@ -116,9 +117,15 @@ impl Cuts {
         for island in &layout.islands {
             headings[island.side].draw_island(&mut out.shapes, island);
         }
+        if let Some(tear) = &layout.tear {
+            for (side, heading) in headings.iter().enumerate() {
+                heading.draw_beside_tear(&mut out.shapes, tear, side);
+            }
+        }
         out.draw_strip(request, layout);
         out.headings = gaps::for_text(&out.shapes);
-        for (line, button) in out.lines.iter().zip(&out.buttons).filter(|(it, _)| it.form != CutForm::Borders)
+        for (line, button) in
+            out.lines.iter().zip(&out.buttons).filter(|(it, _)| !crosses_figures(it, layout))
         {
             out.shapes.0.extend(seam(line, *button, &[], layout, selected).0);
         }
@@ -126,7 +133,7 @@ impl Cuts {
     }
 
     /// Puts each button at the far end of a gutter or of the strip, or else on the mark of a link. Cuts that end in
-    /// the same place share their button.
+    /// the same place share their button. On a tear, it moves back until it covers no card.
     fn place_buttons(&mut self, layout: &Layout) {
         let size = Point::new(Font::SmallBold.width(button_text()) + SPACE, BUTTON_HEIGHT);
         let strip = layout.strip.unwrap_or(Rect { height: BUTTON_HEIGHT, ..layout.bounds() });
@@ -144,6 +151,13 @@ impl Cuts {
             let back = (start - end).unit();
             let step = back * (size.dot(back).abs() + GAP);
             let mut place = Rect::around(end + step * 0.5, size.x, size.y);
+            if let Some(tear) = &layout.tear {
+                let at = |step: u32| Rect::around(end + back * (GAP * f64::from(step)), size.x, size.y);
+                let is_free = |place: &Rect| layout.shown().all(|(_, spot)| spot.room.gap_to(place) > HAIR);
+                let steps = (start.distance(end) / GAP) as u32;
+                let mut places = (0..steps).map(|step| at(step).pushed_into(&tear.area, HAIR));
+                place = places.find(is_free).unwrap_or(place);
+            }
             while place.overlaps_any(&self.buttons) && !self.buttons.contains(&place) {
                 place = place.moved(step);
             }
@@ -212,10 +226,10 @@ impl Cuts {
         blocking.filter_map(|line| line.crossing(route)).reduce(f64::min)
     }
 
-    /// Draws the straight borders over the figures in `backdrop`, sparing their words.
+    /// Draws the straight borders and tears over the figures in `backdrop`, sparing their words.
     pub fn draw_borders(&self, backdrop: &mut Shapes, layout: &Layout) {
         for (line, button) in
-            self.lines.iter().zip(&self.buttons).filter(|(it, _)| it.form == CutForm::Borders)
+            self.lines.iter().zip(&self.buttons).filter(|(it, _)| crosses_figures(it, layout))
         {
             let mut gaps = gaps::for_text(backdrop);
             // Lanes show the cut themselves, as a part of their history.
@@ -224,6 +238,11 @@ impl Cuts {
             backdrop.0.extend(seam(line, *button, &gaps, layout, self.selected).0);
         }
     }
+}
+
+/// Returns whether a cut runs through the picture, because the cards haven't moved apart.
+fn crosses_figures(line: &CutLine, layout: &Layout) -> bool {
+    line.form != CutForm::Links && layout.islands.is_empty()
 }
 
 /// Tints a region in the colour of one side, and the rest of the stage in that of the other.
@@ -243,13 +262,11 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
     }
     let mut shapes = Shapes::default();
     for points in line.lines.iter().filter(|_| !line.is_scattered()) {
-        let stroke = match line.form {
-            CutForm::Gutters => {
-                let end = points[1] - (points[1] - points[0]).unit() * PADDING;
-                path(&tear(points[0], end), false)
-            }
-            _ => gaps::interrupted(points, gaps).unwrap_or_else(|| path(points, false)),
+        let points = match line.form {
+            CutForm::Gutters => zigzag(points[0], points[1] - (points[1] - points[0]).unit() * PADDING),
+            _ => points.clone(),
         };
+        let stroke = gaps::interrupted(&points, gaps).unwrap_or_else(|| path(&points, false));
         if !stroke.is_empty() {
             // A vertical line has no width, so tools that drive the page would regard the cut as invisible.
             shapes.path(stroke + "l.1 .1", ("", ""));
@@ -273,7 +290,7 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
 }
 
 /// Returns the corners of a zigzag from one point to another.
-fn tear(start: Point, end: Point) -> Vec<Point> {
+fn zigzag(start: Point, end: Point) -> Vec<Point> {
     let teeth = (start.distance(end) / TOOTH_LENGTH).max(1.0) as u32;
     let aside = (end - start).unit().turned() * TOOTH_DEPTH;
     let corner = |nth: u32| {

@@ -4,13 +4,12 @@
 use super::between_lanes::Bands;
 use crate::stage::content::sides::{Sides, side_in};
 use crate::stage::layout::Layout;
-use crate::stage::primitives::geometry::{Point, Rect, cheapest};
-use crate::stage::primitives::measures::{HAIR, PADDING};
+use crate::stage::layout::tear::Border;
+use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::measures::PADDING;
 use crate::stage::route::Route;
 use netsplit_sim::{Cut, NodeId, NodeSet};
 
-/// The number of directions in which a straight line is tried.
-const DIRECTIONS: u32 = 24;
 /// With more blocked links than this, only the first are marked.
 const MARKED_MAX: usize = 24;
 /// They are sought among this many nodes of each side, because a swarm has millions of links.
@@ -22,6 +21,7 @@ const TICK_PLACES: [f64; 5] = [0.5, 0.35, 0.65, 0.2, 0.8];
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum CutForm {
+    /// A zigzag between two islands, or straight through a ring.
     Gutters,
     /// Straight lines between cards that stay in their places. There is none if no straight line divides the sides.
     Borders,
@@ -46,6 +46,10 @@ impl CutLine {
             let links = blocked_links(cut, layout);
             let lines = links.iter().map(|link| tick(link, layout)).collect();
             return CutLine { cut: cut.clone(), form: CutForm::Links, lines, links };
+        }
+        if let Some(tear) = &layout.tear {
+            let lines = vec![tear.line().to_vec()];
+            return CutLine { cut: cut.clone(), form: CutForm::Gutters, lines, links: Vec::new() };
         }
         if layout.islands.is_empty() {
             return CutLine::borders(cut, layout, nodes);
@@ -88,7 +92,8 @@ fn blocked_links(cut: &Cut, layout: &Layout) -> Vec<Route> {
     let nodes: Vec<NodeId> = cut.sides.iter().flat_map(|side| side.iter().take(SEARCHED_MAX)).collect();
     let pairs = nodes.iter().enumerate().flat_map(|(nth, a)| nodes[nth + 1..].iter().map(|b| (*a, *b)));
     let island = |node: NodeId| layout.island_of(node.into());
-    let is_across_gutter = |a, b| island(a).zip(island(b)).is_some_and(|(a, b)| a != b);
+    let half = |node: NodeId| Some(layout.tear?.border.side_of(layout.spot(node)?.middle()));
+    let is_across_gutter = |a, b| half(a) != half(b) || island(a).zip(island(b)).is_some_and(|(a, b)| a != b);
     let blocked = pairs.filter(|(a, b)| cut.blocks(*a, *b) && !is_across_gutter(*a, *b));
     blocked.filter_map(|(a, b)| Route::between(layout, a.into(), b.into())).take(MARKED_MAX).collect()
 }
@@ -103,22 +108,9 @@ fn tick(route: &Route, layout: &Layout) -> Vec<Point> {
 
 /// Returns the straight line that has the most room between two sides, if there is one.
 fn straight(sides: [&NodeSet; 2], layout: &Layout) -> Option<Vec<Point>> {
-    let [first, second] = sides.map(|side| -> Vec<Rect> {
-        side.iter().filter_map(|node| layout.spot(node)).map(|spot| spot.room).collect()
-    });
-    let gap = |nth: u32| {
-        let across = Point::clockwise(f64::from(nth) / f64::from(DIRECTIONS));
-        let reach = |cards: &[Rect], sign: f64| {
-            cards.iter().flat_map(Rect::corners).map(|at| at.dot(across) * sign).fold(f64::MIN, f64::max)
-        };
-        (across, reach(&first, 1.0), -reach(&second, -1.0))
-    };
-    let room = |(_, low, high): &(Point, f64, f64)| (high - low >= HAIR).then_some(low - high);
-    let (across, low, high) = cheapest((0..DIRECTIONS).map(gap), room)?;
-    let a = first.first()?.middle();
-    let b = second.first()?.middle();
-    let at = a.towards(b, (f64::midpoint(low, high) - a.dot(across)) / (b - a).dot(across));
+    let rooms = |side: &NodeSet| side.iter().filter_map(|node| Some(layout.spot(node)?.room)).collect();
+    let sides: [Vec<Rect>; 2] = sides.map(rooms);
     // Charts belong to neither side, so the line ends where the cards do.
-    let field = first.iter().chain(&second).copied().reduce(Rect::union)?;
-    Some([1.0, -1.0].map(|sign| field.exit(at, across.turned() * sign)).to_vec())
+    let field = sides.iter().flatten().copied().reduce(Rect::union)?;
+    Some(Border::between(&sides)?.ends(&field).to_vec())
 }

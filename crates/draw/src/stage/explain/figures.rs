@@ -43,6 +43,10 @@ pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
                 )
             })
         }
+        Figure::Band { .. } if mark.has("faint") => Some(Words::new(
+            t!("Ring"),
+            t!("The ring has gaps where the nodes that this side can't reach belong."),
+        )),
         Figure::Band { .. } => (family == "band").then(|| {
             Words::quoting(
                 t!("Ring"),

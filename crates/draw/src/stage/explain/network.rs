@@ -70,7 +70,7 @@ pub fn cut(mark: &Mark, cx: &Context) -> Option<Words> {
             t!("Blocked messages"),
             t!("Messages to the other side of the partition end at this cross."),
         ),
-        "island" | "member" | "side-mark" | TEXT if mark.attribute("data-side").is_some() => side(mark, cx),
+        "island" | "side-mark" | TEXT if mark.attribute("data-side").is_some() => side(mark, cx),
         "side-mark" | "lane-tint" => Words::new(
             t!("One side of the partition"),
             t!("Nodes with the same colour and symbol are on the same side."),

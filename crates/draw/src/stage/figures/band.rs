@@ -1,14 +1,14 @@
-//! The band that joins the cards of a ring.
+//! The band that joins the cards of a ring. Each island has a faint one, with gaps for the other sides' cards.
 
 use crate::stage::layout::Layout;
-use crate::stage::primitives::geometry::{Point, path};
+use crate::stage::primitives::geometry::{Point, Rect, path};
 use crate::stage::primitives::shape::Shapes;
 use netsplit_sim::{NodeId, NodeSet};
 use std::f64::consts::TAU;
 
-pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
-    let middle = layout.ellipse.middle();
-    let radii = Point::new(layout.ellipse.width, layout.ellipse.height) * 0.5;
+pub fn draw(out: &mut Shapes, highlighted: &NodeSet, ellipse: Rect, layout: &Layout) {
+    let middle = ellipse.middle();
+    let radii = ellipse.size() * 0.5;
     let angle = |card| {
         let way = layout.spot(card).map_or(middle, |spot| spot.room.middle()) - middle;
         libm::atan2(way.x / radii.x.max(1.0), -way.y / radii.y.max(1.0))
@@ -17,6 +17,14 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, layout: &Layout) {
     let heights = layout.ring.iter().filter_map(|card| layout.spot(*card)).map(|spot| spot.room.height);
     let rise = heights.reduce(f64::min).map_or(0.0, |height| (height / 2.0 - 18.0).max(0.0));
     let middle = middle - Point::new(0.0, rise);
+    if !layout.islands.is_empty() {
+        let circle: Vec<Point> = (0..72)
+            .map(|step| Point::clockwise(f64::from(step) / 72.0))
+            .map(|way| middle + Point::new(way.x * radii.x, way.y * radii.y))
+            .collect();
+        out.path(path(&circle, true), ("band", "faint"));
+        return;
+    }
     // With no card at its bottom, the ellipse can reach below the stage.
     let depth = radii.y.min(layout.size.1 - 10.0 - middle.y);
     for (from, to) in layout.ring.iter().zip(layout.ring.iter().cycle().skip(1)) {

@@ -58,8 +58,14 @@ fn label(out: &mut Shapes, group: &Group, rect: Rect, layout: &Layout) {
     let inset = if group.is_heading { GROUP_PADDING } else { INSET };
     let text = Font::SmallBold.fitted(&group.label, rect.width - inset - 4.0);
     let mut at = rect.at + Point::new(inset, GROUP_LABEL_HEIGHT / 2.0 + 0.5);
-    // Lines that flow downwards reach a card in the middle of its top edge, so the label steps aside.
     let width = Font::SmallBold.width(&text);
+    // A ring's heading stands above its top card, where a tear between two cards misses it.
+    if group.is_heading
+        && layout.figures.iter().any(|(_, area)| *area == layout.ellipse && area.overlaps(&rect))
+    {
+        at.x = rect.middle().x - width / 2.0;
+    }
+    // Lines that flow downwards reach a card in the middle of its top edge, so the label steps aside.
     let mut inside = layout.shown().map(|(_, spot)| spot.port).filter(|port| rect.overlaps(port));
     if let Some(first) = inside.next().filter(|_| layout.flow == Some(Axis::Column))
         && at.x + width + 6.0 > first.middle().x

@@ -118,7 +118,7 @@ pub fn draw(out: &mut Shapes, cx: FigureContext, draw_chart: Option<DrawChart>) 
         match (figure, draw_chart) {
             (Figure::Note(words), _) => note(&mut shapes, words, rect, true, cx.moment.time_us),
             (Figure::LogAxis { name, first }, _) => axis::draw(&mut shapes, name, *first, rect, cx),
-            (Figure::Band { highlighted }, _) => band::draw(&mut shapes, highlighted, cx.layout),
+            (Figure::Band { highlighted }, _) => band::draw(&mut shapes, highlighted, rect, cx.layout),
             // Arrows join the cards wherever the figure stands, and an arrangement can repeat it to widen its gaps.
             (Figure::Arrows(_), _)
                 if cx.layout.figures[..nth].iter().any(|(earlier, _)| *earlier == index) =>

@@ -7,11 +7,13 @@ pub mod action_bar;
 pub mod branches;
 pub mod lifelines;
 pub(super) mod ring_scale;
+pub mod tear;
 
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::measures::HAIR;
 use crate::numbers::{number, translate};
 use netsplit_sim::{Axis, CardId, SortedMap};
+use tear::Tear;
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
 pub const GROUP_PADDING: f64 = 8.0;
@@ -131,6 +133,10 @@ pub struct Layout {
     pub spots: Vec<Spot>,
     /// The sides of the partition, from left to right or from top to bottom.
     pub islands: Vec<Island>,
+    /// The partition, if it runs straight through a ring and so needs no islands.
+    pub tear: Option<Tear>,
+    /// Whether the cards are still on their way to their sides. The partition appears once they have arrived.
+    pub is_parting: bool,
     /// The room for the sides' headings, in a picture whose cards can't move to islands.
     pub strip: Option<Rect>,
     /// The groups on the stage, each with its index in the picture. A group can be on several islands.
@@ -211,7 +217,10 @@ impl Layout {
         for (card, offset) in offsets {
             let Some(spot) = moved.spots.get_mut(*card) else { continue };
             let bounds = self.island_of(CardId(*card as u16)).unwrap_or(self.bounds());
-            let room = spot.room.moved(*offset).pushed_into(&bounds, HAIR);
+            let mut room = spot.room.moved(*offset).pushed_into(&bounds, HAIR);
+            if let Some(tear) = &self.tear {
+                room = tear.confine(room, spot.middle()).pushed_into(&bounds, HAIR);
+            }
             *spot = spot.moved(room.at - spot.room.at);
         }
         moved
@@ -244,6 +253,7 @@ impl Layout {
             figures: rects(&from.figures, &to.figures),
             islands: to.islands.iter().map(island).collect(),
             ellipse: rect(Some(from.ellipse), to.ellipse),
+            is_parting: from.is_parting || from.islands != to.islands,
             ..to.clone()
         }
     }

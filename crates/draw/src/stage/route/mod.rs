@@ -42,7 +42,11 @@ impl Route {
         // A detour stays on the islands of its ends, or it would cross a gutter that it needn't, or miss the tear.
         let islands = layout.island_of(from).zip(layout.island_of(to));
         let room = islands.map_or(layout.bounds(), |(one, other)| one.union(other)).inflated(-HAIR);
-        let is_inside = |route: &Route| route.points().iter().all(|point| room.distance_to(*point) == 0.0);
+        let half = |point: Point| layout.tear.map(|tear| tear.border.side_of(point));
+        let is_allowed = |point: &Point| {
+            room.distance_to(*point) == 0.0 && [a, b].iter().any(|end| half(end.middle()) == half(*point))
+        };
+        let is_inside = |route: &Route| route.points().iter().all(is_allowed);
         let is_clear = |route: &Route| route.avoids_cards(layout, (from, to)) && is_inside(route);
         Some([direct].into_iter().chain(detours(a, b)).find(is_clear).unwrap_or(direct))
     }
