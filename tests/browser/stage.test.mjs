@@ -94,11 +94,17 @@ pageTest(
   },
 );
 
-// Runs in the page. Returns a function that gives the cards' places, and a promise of their places when the first island appears.
+// Runs in the page. Returns a function that gives the cards' places, and a promise of their places when the first island appears, and
+// whether they had moved before that.
 function watchPlaces(svg) {
   const now = () => [...svg.querySelectorAll("[data-node]")].map((card) => card.getBoundingClientRect()).map(({ x, y }) => [x, y].map(Math.round));
   const atSplit = new Promise((done) => {
-    new MutationObserver(() => svg.querySelector("[data-side]") && done(now())).observe(svg, { childList: true, subtree: true });
+    const home = now().join();
+    let hasGlided = false;
+    new MutationObserver(() => {
+      if (svg.querySelector("[data-side]")) done({ atSplit: now().join(), hasGlided });
+      else hasGlided ||= now().join() !== home;
+    }).observe(svg, { childList: true, attributes: true, subtree: true });
   });
   return { now, atSplit };
 }
@@ -112,8 +118,9 @@ pageTest("the sides glide onto islands unless motion is reduced, and healing bri
     const now = () => places.evaluate(({ now }) => now().join());
     const home = await now();
     await split(page, { n1: "A", n4: "A", Ben: "A", n2: "B", n3: "B", n5: "B", Ann: "B" });
-    const atSplit = await places.evaluate(async ({ atSplit }) => (await atSplit).join());
-    assert.equal(atSplit === (await now()), reducedMotion === "reduce", `whether the cards jump with ${reducedMotion}`);
+    const { atSplit, hasGlided } = await places.evaluate(({ atSplit }) => atSplit);
+    assert.equal(atSplit, await now(), "the cards have arrived when the islands appear");
+    assert.equal(hasGlided, reducedMotion !== "reduce", `whether the cards glide with ${reducedMotion}`);
 
     const areas = [];
     for (const island of await islands(page).all()) {

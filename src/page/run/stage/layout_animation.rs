@@ -1,4 +1,5 @@
 //! Lets the cards glide to their new places, when the network splits or heals and when a lesson adds or removes nodes.
+//! A partition appears only once they have arrived: see [`Layout::is_parting`].
 
 use crate::platform::{self, FrameLoop};
 use netsplit_draw::stage::layout::Layout;
