@@ -154,7 +154,7 @@ fn every_text_anchor_lies_inside_the_figure_and_every_server_is_named() {
             }
             let fits = (0.0..=f64::from(width)).contains(&x) && (0.0..=f64::from(height)).contains(&y);
             assert!(fits, "{servers} servers: {:?} at {x} {y}", text.text());
-            let is_in_tally = text.parent().is_some_and(|group| group.has_attribute("data-tally"));
+            let is_in_tally = text.prev_sibling_element().is_some_and(|dot| dot.has_tag_name("circle"));
             let is_name = text.text().is_some_and(|text| text.starts_with('n') && text != "noop");
             names += u32::from(is_name && !is_in_tally);
         }

@@ -43,7 +43,7 @@ use std::ops::Range;
 /// The radius of a card's corners, in px.
 pub const CORNER: f64 = 8.0;
 /// The distance from a header's left edge to the middle of its icon, and to the title after the icon.
-const ICON_MIDDLE: f64 = 15.0;
+const ICON_MIDDLE: f64 = 14.0;
 const AFTER_ICON: f64 = 28.0;
 /// The side of the coloured square behind a header's icon.
 const SWATCH: f64 = 19.0;
@@ -51,8 +51,8 @@ const SWATCH: f64 = 19.0;
 const ICON_SCALE: f64 = 0.9;
 const BADGE_SCALE: f64 = 0.75;
 /// The radius of the ring around a header's icon, and how much an icon shrinks to fit inside a ring.
-const RING: f64 = 9.5;
-const IN_RING: f64 = 0.72;
+const RING: f64 = 9.0;
+const IN_RING: f64 = 0.7;
 /// The radius of the red disc behind a crashed node's cross, and the cross's scale, for an icon of scale 1.
 const CRASH_RADIUS: f64 = 10.5;
 const CRASH_SCALE: f64 = 0.8;

@@ -31,8 +31,6 @@ pub fn explain(id: CardId, mark: &Mark, cx: &Context) -> Option<Words> {
             t!("Elsewhere on the stage, this colour stands for {node}.", node),
         ),
         TIMER => timer(card, &node, cx)?,
-        // The icon is inside the ring.
-        "sign" if card.form == CardForm::Box && card.timeout.is_some() => timer(card, &node, cx)?,
         "bubble" => bubble(&node, mark, cx),
         "rule" | "solid" => queue(card, &node)?,
         TEXT if card.queue.is_some() && mark.area.right() <= cx.stage.layout.spot(id)?.body.at.x => {

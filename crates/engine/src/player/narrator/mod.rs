@@ -18,6 +18,7 @@ pub use sentence::WORDS_PER_SECOND;
 pub use status::StatusReport;
 
 use super::pace::{Pace, Speed};
+use super::queries::is_about_automatic_request;
 use super::timeline::{Stretch, Timeline};
 use crate::moment::{NodeNames, Subject};
 use netsplit_sim::{NodeId, Picture, ServiceState, Status, StoryRecord, When};
@@ -76,13 +77,16 @@ impl Narrator {
 
 /// The sentence.
 impl Narrator {
-    /// In a still picture, the reader's request comes before whatever else is going on.
+    /// In a still picture, the reader's request comes before other requests.
     pub(super) fn sentence<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<&'a StoryRecord> {
         let sentence = self.narration.sentence(timeline);
         if self.narration.is_chosen(timeline) {
             return sentence;
         }
-        self.own_action(timeline, pace).and_then(|own| own.step).or(sentence)
+        let Some(own) = self.own_action(timeline, pace) else { return sentence };
+        let is_about_other_request =
+            |told: &&StoryRecord| is_about_automatic_request(timeline, told) || own.is_about_another_request(timeline, told);
+        sentence.filter(|told| !is_about_other_request(told)).or(own.step).or(sentence)
     }
 
     pub(super) fn subject(&self, timeline: &Timeline, pace: &Pace) -> Option<Subject> {

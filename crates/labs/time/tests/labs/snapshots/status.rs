@@ -2,7 +2,7 @@
 
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
-use netsplit_sim::{MS, Micros, NodeId, RunOutcome, Sim, Trace, When};
+use netsplit_sim::{MS, Micros, NodeId, Part, RunOutcome, Sim, Trace, When};
 use netsplit_test_kit::inspect::verdict;
 use netsplit_test_kit::status::{Experience, StatusTrial, all_running, apply, run_for};
 use netsplit_time::snapshots::param;
@@ -10,7 +10,8 @@ use netsplit_time::snapshots::param;
 /// Returns the number on the snapshot's card, and whether the card has a verdict.
 fn shown(world: &dyn Sim) -> (String, bool) {
     let card = world.picture().and_then(|mut picture| picture.cards.pop()).expect("the sum has a card");
-    (card.status, format!("{:?}", card.parts).contains("\"total\""))
+    let has_total = card.parts.iter().any(|part| matches!(part, Part::Row(row) if row.name == "total"));
+    (card.status, has_total)
 }
 
 fn record(world: &mut dyn Sim, bank: NodeId) {
