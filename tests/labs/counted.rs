@@ -17,7 +17,8 @@ use netsplit_test_support::runs::lab;
 use std::collections::BTreeSet;
 
 /// The labs in which a node waits for a number of votes, acknowledgements or replies.
-const COUNTING_LABS: [&str; 14] = [
+const COUNTING_LABS: [&str; 16] = [
+    "flp",
     "isr",
     "multi-paxos",
     "mutual-exclusion",
@@ -25,6 +26,7 @@ const COUNTING_LABS: [&str; 14] = [
     "paxos",
     "pbft",
     "primary-backup",
+    "proof-of-stake",
     "quorum",
     "raft",
     "replica-sets",
@@ -57,21 +59,25 @@ fn tallies(drawing: &Drawing) -> Vec<Shapes> {
     layers.flat_map(|layer| tallies_in(&layer.0)).collect()
 }
 
+fn is_more_than_words(tally: &Shapes) -> bool {
+    tally.0.iter().any(|shape| !matches!(shape, Shape::Text(_)))
+}
+
 fn dot_count(tally: &Shapes) -> usize {
     tally.0.iter().filter(|shape| matches!(shape, Shape::Circle(..))).count()
 }
 
 #[test]
-fn every_lab_that_counts_replies_shows_them_as_dots_on_a_projector() {
-    let shows_dots = |id: &&str| {
+fn every_lab_that_counts_replies_shows_a_tally_on_a_projector() {
+    let shows_tally = |id: &&str| {
         drawn_scenes(lab(id)).any(|(scene, mut player)| {
             (0..=60).any(|step| {
                 player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / 60);
-                tallies(&drawing(&player, SIZES[1])).iter().any(|tally| dot_count(tally) > 0)
+                tallies(&drawing(&player, SIZES[1])).iter().any(is_more_than_words)
             })
         })
     };
-    let without: Vec<&str> = COUNTING_LABS.into_iter().filter(|id| !shows_dots(id)).collect();
+    let without: Vec<&str> = COUNTING_LABS.into_iter().filter(|id| !shows_tally(id)).collect();
     assert_eq!(without, [""; 0]);
 }
 

@@ -101,7 +101,6 @@ impl dyn Sim {
 
     /// Like `status`, but runs copies of the world only for what `outlook` lacks, and adds that to it. The
     /// outlook can be from an earlier instant with the same [premises](Sim::premises).
-    // As a method of the trait, this would be in the vtable, and so in the first download of every lab.
     pub fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
         self.own_status().or_else(|| Some(crate::live::status(self.service()?, outlook, wants_remedy)))
     }

@@ -57,19 +57,10 @@ pub fn shown(value: f64, places: u32) -> String {
     marked(fixed(value, places))
 }
 
-/// Capitalises the first letter of `text`. Only the letters of the supported languages are handled, because
-/// each Unicode case table would add 12 KB.
+/// Capitalises the first letter of `text`.
 pub fn capital(text: &str) -> String {
     let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| {
-        let first = match first {
-            'ä' => 'Ä',
-            'ö' => 'Ö',
-            'ü' => 'Ü',
-            first => first.to_ascii_uppercase(),
-        };
-        std::iter::once(first).chain(letters).collect()
-    })
+    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
 }
 
 /// Formats a number in machine-readable form with `places` decimal places, as in `2.0`. Using `{:.1}` instead
@@ -94,6 +85,11 @@ mod tests {
     #[test]
     fn thousands_are_separated_by_commas() {
         assert_eq!([0, 999, 1_284, 1_000_000].map(thousands), ["0", "999", "1,284", "1,000,000"]);
+    }
+
+    #[test]
+    fn any_first_letter_is_capitalised() {
+        assert_eq!(["élodie", "über", "ann", ""].map(capital), ["Élodie", "Über", "Ann", ""]);
     }
 
     #[test]

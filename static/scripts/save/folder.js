@@ -11,8 +11,6 @@ const PANEL_STYLES = ["panels.css", "dialogs.css", "diagram.css"];
 const READER = "packs.js";
 // The scripts that are joined into the reader.
 const JOINED = ["words.js", "save/runtime.js", `save/${READER}`];
-// Their comments are for us, and every reader would download them.
-const COMMENT_LINE = /^ *(\/\/|\/\*\*|\*).*\n/gm;
 
 /** @param {Bytes} bytes */
 const asText = (bytes) => new TextDecoder().decode(bytes);
@@ -119,7 +117,6 @@ export const withNamedPage = (script) => script.replace(/page: ?"\.\/"/, 'page:"
 async function reader(site, about, collect) {
   const joined = (await collect(JOINED)).map(([, bytes]) => asText(bytes)).join("\n");
   return joined
-    .replace(COMMENT_LINE, "")
     .replace(/^import .*(words|runtime)\.js";\n/gm, "")
     .replaceAll("{module}.js", site.module)
     .replace('JSON.parse("{about}")', () => JSON.stringify(about));

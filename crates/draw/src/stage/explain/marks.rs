@@ -163,7 +163,8 @@ pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
             let ring = drawn.timeout.map(|ring| ring.handle().moved(drawn.body.at));
             // The icon inside a ring is smaller, and so would always be pointed at instead.
             let is_in_ring = |mark: &Mark| {
-                mark.family() == "sign" && ring.is_some_and(|ring| ring.distance_to(mark.area.middle()) == 0.0)
+                mark.family() == "sign"
+                    && ring.is_some_and(|ring| ring.distance_to(mark.area.middle()) == 0.0)
             };
             out.extend(of_card(id, card, drawn).into_iter().filter(|mark| !is_in_ring(mark)));
             out.extend(ring.map(|area| Mark::new(Layer::Card(id), TIMER, area)));

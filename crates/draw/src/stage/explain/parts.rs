@@ -37,6 +37,7 @@ pub fn explain(part: &Part, node: &str, mark: &Mark, cx: &Context) -> Option<Wor
             let headings: Vec<&str> = table.columns.iter().map(|(heading, _)| heading.as_str()).collect();
             Words::new(headings.join(" · ").trim_start_matches(" · "), cx.sentence(table.legend, None, node))
         }
+        (Part::Tally(votes), PART) if !votes.legend.is_empty() => quoting(&votes.label, votes.legend),
         (Part::Tally(votes), PART) => tally(votes, node, cx),
         (Part::Gauge(gauge), PART) => {
             quoting(if gauge.label.is_empty() { t!("Progress") } else { &gauge.label }, gauge.legend)

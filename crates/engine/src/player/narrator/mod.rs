@@ -84,8 +84,9 @@ impl Narrator {
             return sentence;
         }
         let Some(own) = self.own_action(timeline, pace) else { return sentence };
-        let is_about_other_request =
-            |told: &&StoryRecord| is_about_automatic_request(timeline, told) || own.is_about_another_request(timeline, told);
+        let is_about_other_request = |told: &&StoryRecord| {
+            is_about_automatic_request(timeline, told) || own.is_about_another_request(timeline, told)
+        };
         sentence.filter(|told| !is_about_other_request(told)).or(own.step).or(sentence)
     }
 

@@ -223,6 +223,8 @@ pub struct Votes {
     pub short_label: String,
     /// Whether the tally is only as high as a note, so that it can take turns with one. Otherwise it is as high as a row.
     pub replaces_note: bool,
+    /// If this is empty, the tooltip says what has been counted.
+    pub legend: LegendId,
 }
 
 impl Votes {

@@ -8,9 +8,9 @@ use crate::flp::valence::{Valence, valence_after};
 use crate::flp::{Disk, Message, Outcomes, Process, only_value, valence};
 use netsplit_sim::{
     Block, Branch, Card, CardId, Cell, Figure, Group, Icon, LabelledArrow, Message as _, NodeId, Note, Part,
-    PayloadContent, Picture, PictureContext, RingPlaces, StateTree, Tone,
+    PayloadContent, Picture, PictureContext, RingPlaces, StateTree, Tone, Votes,
 };
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Process>;
 
@@ -147,7 +147,16 @@ fn card(world: &World, process: NodeId) -> Card {
     // A process that hasn't joined the latest instance still has the tick of the one before.
     let icon = if disk.decided.is_some() { card.icon } else { Icon::Server };
     // Narrow cards leave room between them for a message and its barrier.
-    Card { icon, status: String::new(), tone: Some(tone), width: 86, parts, ..card }
+    let is_waiting = has_joined && disk.decided.is_none() && world.node(process).state.is_some();
+    let footer = Some(if is_waiting { tally(world, disk) } else { Part::Note(Note::default()) });
+    Card { icon, status: String::new(), tone: Some(tone), width: 86, parts, footer, ..card }
+}
+
+/// Counts the votes that a process has in its current phase.
+fn tally(world: &World, disk: &Disk) -> Part {
+    let senders = disk.heard.iter().map(|(from, _)| *from);
+    let words = |yes| tn!(yes, "{n} vote", "{n} votes");
+    Part::Tally(Votes::from_senders(senders, world.config.processes, world.config.quorum(), words))
 }
 
 fn shown_round(disk: &Disk) -> u64 {

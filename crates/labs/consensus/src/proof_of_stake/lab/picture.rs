@@ -3,10 +3,10 @@
 
 use super::view;
 use crate::proof_of_stake::stake::COIN;
-use crate::proof_of_stake::{self as pos, Evidence, Message, Validator};
+use crate::proof_of_stake::{self as pos, Disk, Evidence, Message, Validator, Vote};
 use netsplit_sim::{
     Block, BlockBranchStatus, BlockTreeNode, Card, Figure, Gauge, Icon, NodeId, Note, Part, Payload,
-    PayloadContent, Picture, PictureContext, RivalBlocks, Tone,
+    PayloadContent, Picture, PictureContext, RivalBlocks, Tone, Votes,
 };
 use netsplit_text::{t, tn};
 
@@ -57,10 +57,9 @@ pub fn evidence(world: &World) -> Option<Evidence> {
     world.nodes.iter().find_map(|slot| slot.disk.evidence.iter().next().map(|(_, evidence)| *evidence))
 }
 
-fn conduct(world: &World, node: NodeId, stake: u64, is_offence_drawn: bool) -> Note {
+fn conduct(world: &World, node: NodeId, stake: u64, is_offence_drawn: bool) -> Part {
     let validator = world.node(node);
-    let spacing = world.config.spacing;
-    if stake == 0 {
+    let note = if stake == 0 {
         Note::toned(t!("slashed"), Tone::Bad)
     } else if world.monitors.guilty.contains(&node) {
         Note::toned(t!("conflicting votes"), Tone::Bad)
@@ -74,14 +73,33 @@ fn conduct(world: &World, node: NodeId, stake: u64, is_offence_drawn: bool) -> N
         // The offender's two votes are the story, and later votes would distract from it.
         Note::new(t!("honest"))
     } else if let Some(vote) = validator.disk.last {
-        Note::new(t!(
-            "voted {from} → {to}",
-            from = vote.source_height * spacing,
-            to = vote.target_height * spacing
-        ))
-        .legend("vote")
+        return tally(world, validator.disk, vote).in_place_of_note();
     } else {
         Note::new(t!("no vote yet"))
+    };
+    Part::Note(note)
+}
+
+/// Counts the stake, in per cent, that a validator knows to have voted for the same link as its `own` vote.
+fn tally(world: &World, disk: &Disk, own: Vote) -> Votes {
+    let config = world.config;
+    let target = disk.chain.get(own.target).map_or(disk.head_block(), |entry| &*entry.block);
+    let alike = disk.votes.iter().filter(|(vote, ())| (vote.source, vote.target) == (own.source, own.target));
+    let stake: u64 = alike.map(|(vote, ())| target.stake(vote.by, config)).sum();
+    let total = target.total_stake(config).max(1);
+    let needed = (1..=100).find(|share| config.is_supermajority(*share, 100)).unwrap_or(100);
+    // Rounding must not decide the vote.
+    let share = 100 * stake / total;
+    let yes = if config.is_supermajority(stake, total) { share.max(needed) } else { share.min(needed - 1) };
+    let from = own.source_height * config.spacing;
+    let to = own.target_height * config.spacing;
+    Votes {
+        yes,
+        voters: 100,
+        needed,
+        label: t!("voted {from} → {to}", from, to),
+        legend: "vote",
+        ..Votes::default()
     }
 }
 
@@ -95,10 +113,7 @@ fn card(world: &World, node: NodeId, head: &pos::Block, is_offence_drawn: bool) 
         status: String::new(),
         tone: Some(Tone::Follow),
         width: 136,
-        parts: vec![
-            Part::Gauge(Gauge { filled, label, legend: "stake", ..Gauge::default() }),
-            Part::Note(conduct),
-        ],
+        parts: vec![Part::Gauge(Gauge { filled, label, legend: "stake", ..Gauge::default() }), conduct],
         ..world.card(node)
     }
 }
