@@ -151,7 +151,6 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         with_few_labs,
         with_playground,
         with_tools,
-        with_panels,
         afterwards,
         common,
         mut alone,
@@ -160,7 +159,6 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         (LABS.to_owned(), with_labs),
         (PLAYGROUND_SHARED.to_owned(), with_playground),
         (TOOLS.to_owned(), with_tools),
-        (SHARED.to_owned(), with_panels),
         (LATER.to_owned(), afterwards),
     ];
     files.extend(common);
@@ -203,7 +201,7 @@ const PLAYGROUND_SHARED: &str = "playground_shared";
 const OWN_RUNS: &str = "own_runs";
 const TOOLS: &str = "tools";
 
-/// The name of the part with the exercises. They use code from single labs, which the other labs shouldn't download.
+/// The name of the part with the exercises.
 const PRACTICE: &str = "practice";
 
 /// The name prefix of the parts that run a user's WebAssembly module.
@@ -214,9 +212,6 @@ const EXAMPLE: &str = "example";
 
 /// The parts that some first frames need, and that therefore must not wait for the parts that load later.
 const EARLY: [&str; 5] = ["home", "links", "stage_charts", "stage_cuts", "stage_lanes"];
-
-/// The file for code that labs other than the first share with the parts that load later.
-const SHARED: &str = "shared";
 
 /// The file for code that only the parts that load later share, such as the transport. No lab waits for it.
 const LATER: &str = "later";
@@ -305,8 +300,6 @@ struct Plan {
     with_playground: Vec<Shared>,
     /// Chunks that the log viewer needs.
     with_tools: Vec<Shared>,
-    /// Chunks that the other labs share with parts that load later.
-    with_panels: Vec<Shared>,
     /// Chunks that are needed only once a lab is running.
     afterwards: Vec<Shared>,
     /// Chunks that few parts share, and that are merged into a file of their own, by the name of that file.
@@ -331,7 +324,6 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
         let users = usual_users(&one);
         let wanted = users.iter().filter(|user| labs.contains(user)).count();
         let others = users.iter().filter(|user| !user.starts_with(PLAYGROUND)).count();
-        let for_exercises = users.iter().filter(|user| *user == PRACTICE).count();
         let is_for_examples = one.users.iter().any(|user| user.starts_with(EXAMPLE));
         let early: Vec<_> = EARLY.into_iter().filter(|part| users.iter().any(|user| user == part)).collect();
         let place = if early.len() > 1 || !early.is_empty() && wanted > 0 {
@@ -356,14 +348,12 @@ fn plan(shared: Vec<Shared>, labs: &[String]) -> Plan {
             pieces
         } else if users.iter().any(is_first) {
             &mut plan.with_main
-        } else if wanted + for_exercises == users.len() && wanted <= labs.len() / 4 {
-            &mut plan.with_few_labs
-        } else if wanted == others {
+        } else if wanted > labs.len() / 4 {
             &mut plan.with_labs
-        } else if wanted == 0 && users.len() == 2 && users.iter().any(|user| user == OWN_RUNS) {
-            &mut plan.with_tools
         } else if wanted > 0 {
-            &mut plan.with_panels
+            &mut plan.with_few_labs
+        } else if users.len() == 2 && users.iter().any(|user| user == OWN_RUNS) {
+            &mut plan.with_tools
         } else {
             &mut plan.afterwards
         };
@@ -563,10 +553,9 @@ mod tests {
         let wanted = Plan {
             with_main: vec![first, most],
             with_labs: vec![labs],
-            with_few_labs: vec![],
+            with_few_labs: vec![talk],
             with_playground: vec![own],
             with_tools: vec![checker],
-            with_panels: vec![talk],
             afterwards: vec![header, transport],
             common: BTreeMap::new(),
             alone: vec![two.clone()],

@@ -57,10 +57,15 @@ pub fn shown(value: f64, places: u32) -> String {
     marked(fixed(value, places))
 }
 
-/// Capitalises the first letter of `text`.
+/// Capitalises the first letter of `text`, if it is a Latin-1 letter. `char::to_uppercase` would add 7 KB of Unicode
+/// tables to the first download.
 pub fn capital(text: &str) -> String {
+    let upper = |letter: char| match u8::try_from(letter) {
+        Ok(code @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(code - 0x20),
+        _ => letter,
+    };
     let mut letters = text.chars();
-    letters.next().map_or_else(String::new, |first| first.to_uppercase().chain(letters).collect())
+    letters.next().map(upper).into_iter().chain(letters).collect()
 }
 
 /// Formats a number in machine-readable form with `places` decimal places, as in `2.0`. Using `{:.1}` instead
@@ -88,7 +93,7 @@ mod tests {
     }
 
     #[test]
-    fn any_first_letter_is_capitalised() {
+    fn a_first_letter_with_an_accent_is_capitalised() {
         assert_eq!(["élodie", "über", "ann", ""].map(capital), ["Élodie", "Über", "Ann", ""]);
     }
 
