@@ -12,6 +12,8 @@ use netsplit_engine::player::{Player, is_slice_over, queries, start_slice};
 use netsplit_engine::why::{Answer, Inquiry, Progress, Step, StepKind};
 use netsplit_sim::When;
 use netsplit_text::t;
+use std::cell::RefCell;
+use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
@@ -58,8 +60,8 @@ struct AnswerPanel {
     /// Those at the time of the question, which a visit to an earlier step must not change.
     broken_assumptions: Vec<String>,
     root: NodeRef,
-    /// The element that had the focus before this panel took it.
-    opener: Option<HtmlElement>,
+    /// The element that had the focus before this panel took it. It is found after the first view, whose callback needs it.
+    opener: Rc<RefCell<Option<HtmlElement>>>,
 }
 
 impl Component for AnswerPanel {
@@ -88,7 +90,7 @@ impl Component for AnswerPanel {
             progress: None,
             answer: Answer { steps, ..Answer::default() },
             root: NodeRef::default(),
-            opener: None,
+            opener: Rc::default(),
         }
     }
 
@@ -117,7 +119,7 @@ impl Component for AnswerPanel {
     fn rendered(&mut self, ctx: &Context<Self>, is_first: bool) {
         let Some(root) = self.root.cast::<HtmlElement>() else { return };
         if is_first {
-            self.opener = platform::focused(&root).and_then(|element| element.dyn_into().ok());
+            self.opener.replace(platform::focused(&root).and_then(|element| element.dyn_into().ok()));
             let _ = root.focus();
             self.report_steps(ctx);
             ctx.link().send_future(TimeoutFuture::new(0));
@@ -130,7 +132,7 @@ impl Component for AnswerPanel {
         let answer = &self.answer;
         let opener = self.opener.clone();
         let close = dispatch.reform(move |()| {
-            if let Some(opener) = &opener {
+            if let Some(opener) = opener.take() {
                 let _ = opener.focus();
             }
             Msg::Select(None)
