@@ -50,7 +50,7 @@ hostTest("a mouse, a finger and the keyboard all explain the marks in an embed",
     await page.keyboard.press("i");
     return (await tooltip.textContent()).includes("Election timeout");
   });
-  await page.locator(".stage-view [aria-live]").filter({ hasText: "Election timeout. This timer of n2" }).waitFor({ state: "attached" });
+  await page.locator(".stage-view [aria-live]").filter({ hasText: "Election timeout. The ring shrinks as the timer of n2" }).waitFor({ state: "attached" });
   await page.locator("netsplit-lab").evaluate((lab) => lab.input("kill n2"));
   await closes();
 

@@ -12,7 +12,7 @@ use netsplit_test_support::runs::{lab, player_of};
 pub fn count_of_class(shapes: &Shapes, class: &str) -> usize {
     let count = |shape: &Shape| match shape {
         Shape::Rect(.., style) | Shape::Circle(.., style) | Shape::Path(_, style) => {
-            usize::from(style.0 == class)
+            usize::from(style.0.class() == class)
         }
         Shape::Group(_, inner) => count_of_class(&Shapes(inner.clone()), class),
         _ => 0,

@@ -10,6 +10,7 @@ use netsplit_draw::stage::content::picture::staged;
 use netsplit_draw::stage::cuts::position::CutForm;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::primitives::geometry::{Point, Rect, distance_to_segment};
+use netsplit_draw::stage::primitives::kind::Kind;
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_draw::stage::route::Route;
 use netsplit_engine::controls::splits::suggested_splits;
@@ -83,7 +84,7 @@ fn faults_of_islands(player: &Player, sides: &[NodeSet], layout: &Layout) -> Vec
             wrong.push(format!("the link {:?} crosses a gutter", link.ends));
         }
     }
-    let is_line = |shape: &&Shape| matches!(shape, Shape::Path(_, (class, _)) if *class != "link-head");
+    let is_line = |shape: &&Shape| matches!(shape, Shape::Path(_, (Kind::Link { .. }, _)));
     let has_channels = picture.figures.iter().any(|figure| matches!(figure, Figure::Channels(_)));
     if drawing.links.0.iter().filter(is_line).count() < working.len() && !has_channels {
         wrong.push("a working link is hidden".to_owned());
@@ -350,8 +351,9 @@ fn a_blocked_link_has_a_cross_in_the_gutter_and_goes_on_to_its_receiver() {
     let layout = layout(&player, SIZES[0]);
     let (drawing, _) = draw(&player, &layout, &Highlights::default());
     let fitted = fitted_layout(&layout, &staged(&player.moment()));
-    let is_cross =
-        |shape: &Shape| if let Shape::Icon(_, at, _, ("stub-cross", _)) = shape { Some(*at) } else { None };
+    let is_cross = |shape: &Shape| {
+        if let Shape::Icon(_, at, _, (Kind::Ornament("stub-cross"), _)) = shape { Some(*at) } else { None }
+    };
     let crosses: Vec<Point> = drawing.backdrop.0.iter().filter_map(is_cross).collect();
     let own: Vec<_> = drawing.flights.iter().filter(|(flight, _)| flight.name.from == NodeId(1)).collect();
     assert_eq!(own.len(), 4, "one for each follower");

@@ -51,9 +51,11 @@ fn row(card: &CardDrawing) -> &[Shape] {
     row.expect("the card has a row")
 }
 
-/// Returns the kind and the colour of each entry in a node's row.
+/// Returns the classes and the colour of each entry in a node's row.
 fn entries(drawing: &Drawing, node: usize) -> Vec<(&'static str, &'static str)> {
-    let style = |shape: &Shape| if let Shape::Rect(_, _, style) = shape { Some(*style) } else { None };
+    let style = |shape: &Shape| {
+        if let Shape::Rect(_, _, (kind, colour)) = shape { Some((kind.class(), *colour)) } else { None }
+    };
     row(drawing.cards[node].as_ref().expect("it is shown")).iter().filter_map(style).collect()
 }
 

@@ -171,7 +171,8 @@ fn a_follower_that_stores_an_entry_has_its_card_its_cell_and_its_reply_marked() 
     let (drawing, _) = draw(&player, &layout(&player, SIZES[0]), &light);
 
     for (nth, card) in drawing.cards.iter().flatten().enumerate() {
-        let is_highlight = |shape: &&Shape| matches!(shape, Shape::Rect(.., ("just-changed", _)));
+        let is_highlight =
+            |shape: &&Shape| matches!(shape, Shape::Rect(.., (kind, _)) if kind.class() == "just-changed");
         let highlights = card.ground.0.iter().filter(is_highlight).count();
         assert_eq!((card.is_subject, highlights), (nth == follower.index(), usize::from(card.is_subject)));
     }

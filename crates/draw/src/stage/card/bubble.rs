@@ -4,6 +4,7 @@
 use super::{CardContext, CardDrawing};
 use crate::stage::layout::GROUP_LABEL_HEIGHT;
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
 use crate::stage::primitives::text::{CONDENSED, Font, is_whole};
 use netsplit_sim::Bubble;
@@ -114,15 +115,18 @@ fn height(lines: &[String], font: Font) -> f64 {
 }
 
 fn draw(out: &mut CardDrawing, bubble: &Bubble, lines: &[String], (rect, tail, way): Place) {
-    let (kind, ink) =
-        if bubble.is_bad { ("bubble bad", ("toned", "tone-bad")) } else { ("bubble", ("", "")) };
+    let kind = Kind::Bubble { is_bad: bubble.is_bad };
+    let ink = if bubble.is_bad { ("toned", "tone-bad") } else { ("", "") };
     let is_beside = way == LEFT;
     out.contents.rect(rect, LARGE_CORNER - if is_beside { GAP } else { 1.0 }, (kind, ""));
     // The tail starts just inside the bubble, and hides that piece of its outline.
     let from = if is_beside { rect.middle() } else { Point::new(tail, rect.middle().y) };
     let base = rect.exit(from, way) - way;
     let wing = way.turned() * TAIL_WING;
-    out.contents.path(path(&[base - wing, base + way * TAIL, base + wing], false), (kind, ""));
+    out.contents.path(
+        path(&[base - wing, base + way * TAIL, base + wing], false),
+        (Kind::Ornament(kind.class()), ""),
+    );
     out.contents.lines_within(lines, rect.width - PADDING, rect.middle(), font(bubble), ink);
     out.attachments.push(rect.moved(out.body.at));
 }

@@ -2,6 +2,7 @@
 //! looks like the cell that lands.
 
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{ClockEntry, Kind};
 use crate::stage::primitives::measures::{HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, hue, ink};
 use crate::stage::primitives::text::Font;
@@ -37,17 +38,15 @@ pub fn cell_width(cell: &Cell) -> f64 {
 
 /// Draws a cell. Its text is left out if `has_text` is false.
 pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
-    let (kind, text_style) = match cell.state {
-        CellState::Solid => ("cell", ""),
-        CellState::Pending => ("cell open", ""),
-        CellState::Lost => ("cell lost", "toned tone-bad"),
-        CellState::Missing => ("cell missing", "toned tone-bad"),
+    let text_style = match cell.state {
+        CellState::Solid | CellState::Pending => "",
+        CellState::Lost | CellState::Missing => "toned tone-bad",
     };
     if cell.state == CellState::Pending {
         // The pale fill is translucent, and a line mustn't show through it.
-        out.rect(rect, SMALL_CORNER, ("blank", ""));
+        out.rect(rect, SMALL_CORNER, (Kind::Ornament("blank"), ""));
     }
-    out.rect(rect, SMALL_CORNER, (kind, cell.hue.map_or("unowned", hue)));
+    out.rect(rect, SMALL_CORNER, (Kind::Cell(cell.state), cell.hue.map_or("unowned", hue)));
     if !has_text {
         return;
     }
@@ -69,7 +68,7 @@ pub fn cell(out: &mut Shapes, cell: &Cell, rect: Rect, has_text: bool) {
     let width = out.text_within(&cell.text, room, middle, Align::Middle, font, (text_style, ""));
     if cell.state == CellState::Lost {
         let half = Point::new(width / 2.0 + HAIR, 0.0);
-        out.line(middle - half, middle + half, ("strike", ""));
+        out.line(middle - half, middle + half, (Kind::Ornament("strike"), ""));
     }
 }
 
@@ -167,8 +166,8 @@ pub fn clock_cells(out: &mut Shapes, names: &[String], entries: &[u32], changed:
     for (nth, entry) in entries.iter().enumerate() {
         let at = corner + Point::new(step.x * (nth % columns) as f64, step.y * (nth / columns) as f64);
         let rect = Rect::new(at.x, at.y, step.x, step.y).inflated(-1.0);
-        let kind = if changed.get(nth) == Some(&true) { "entry changed" } else { "entry" };
-        out.rect(rect, clock_corner(nth, rect), (kind, hue(nth as u64 + 1)));
+        let state = if changed.get(nth) == Some(&true) { ClockEntry::Changed } else { ClockEntry::Plain };
+        out.rect(rect, clock_corner(nth, rect), (Kind::ClockEntry(state), hue(nth as u64 + 1)));
         let text = clock_text(*entry, step.x);
         let mut middle = rect.middle();
         if let Some(name) = names.get(nth).filter(|_| rect.height >= 30.0) {

@@ -2,6 +2,7 @@
 
 use super::cells::ROUNDING;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::{CONDENSED, Font};
@@ -137,25 +138,22 @@ fn highlighted(out: &mut Shapes, piece: &Piece, font: Font, corner: Point) {
     };
     // Text that is still to come leaves a gap of its own size.
     if piece.stretch.state == CellState::Pending {
-        return out.rect(plate, SMALL_CORNER, ("cell open", colour.unwrap_or_default()));
+        return out.rect(plate, SMALL_CORNER, (Kind::Cell(CellState::Pending), colour.unwrap_or_default()));
     }
     if !piece.label.is_empty() {
-        out.rect(
-            plate,
-            SMALL_CORNER,
-            (if is_lost { "cell lost" } else { "cell" }, colour.unwrap_or_default()),
-        );
+        let state = if is_lost { CellState::Lost } else { CellState::Solid };
+        out.rect(plate, SMALL_CORNER, (Kind::Cell(state), colour.unwrap_or_default()));
         let above = Point::new(plate.middle().x, plate.at.y + LABEL / 2.0);
         out.text(piece.label, above, Align::Middle, Font::Small, ("faint", ""));
         start.x = above.x - font.width(&piece.text) / 2.0;
     } else if let Some(colour) = colour.filter(|_| !is_lost) {
-        out.rect(plate, SMALL_CORNER, ("entry", colour));
+        out.rect(plate, SMALL_CORNER, (Kind::Highlight, colour));
     }
     // A comma hangs beyond its room.
     let width = font.width(&piece.text).min(piece.width.max(font.width(",")));
     let style = (if is_lost { "muted faint" } else { "" }, "");
     out.text_within(&piece.text, width, start + Point::new(width / 2.0, 0.0), Align::Middle, font, style);
     if is_lost {
-        out.line(start, start + Point::new(width, 0.0), ("strike", ""));
+        out.line(start, start + Point::new(width, 0.0), (Kind::Ornament("strike"), ""));
     }
 }

@@ -5,6 +5,7 @@ use super::cells::{cell, cell_width};
 use super::{CardContext, CardDrawing};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{PADDING, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::{CONDENSED, Font};
@@ -156,7 +157,7 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
     // An empty slot shows an entry that another log has, or where the very first one will go.
     let missing = (window.first..=grid.last.max(1)).filter(|index| !filled.contains(index));
     for slot in missing.map_while(|index| window.slot(index)) {
-        empty.rect(slot, SMALL_CORNER, ("slot", ""));
+        empty.rect(slot, SMALL_CORNER, (Kind::EmptySlot, ""));
     }
     out.contents.group(Vec::new(), empty);
     let count = window.first.saturating_sub(1).min(last_index(log));
@@ -218,7 +219,7 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: b
     let bottom = window.rect.bottom() + GAP;
     let would_cover_clock = is_cramped && out.clock.height > 0.0 && out.detail != Detail::Line;
     if mark.label.is_empty() || would_cover_clock {
-        out.contents.line(Point::new(x, top), Point::new(x, bottom), ("mark", ""));
+        out.contents.line(Point::new(x, top), Point::new(x, bottom), (Kind::LogMark, ""));
         return;
     }
     let width = Font::SmallBold.width(&mark.label) + 2.0 * PADDING;
@@ -226,8 +227,8 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: b
     let y = out.body.height + if is_cramped { -height / 2.0 } else { GAP };
     // The pill points backwards if it can, because new cells travel just ahead of the line.
     let pill = Rect::new((x + 1.0 - width).max(0.0), y, width, height);
-    out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), ("mark", ""));
-    out.contents.rect(pill, height / 2.0, ("solid", "tone-good"));
+    out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), (Kind::LogMark, ""));
+    out.contents.rect(pill, height / 2.0, (Kind::LogMarkLabel, "tone-good"));
     out.contents.text(&mark.label, pill.middle(), Align::Middle, Font::SmallBold, ("reversed", ""));
     out.attachments.push(pill.moved(out.body.at));
 }

@@ -2,6 +2,7 @@
 
 use crate::numbers::{number, px};
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
@@ -63,9 +64,9 @@ pub fn pieces(out: &mut Shapes, pieces: &[bool], rect: Rect) {
     for (number, is_there) in (1_u32..).zip(pieces) {
         let piece = Rect::new(rect.at.x + step * f64::from(number - 1), rect.at.y, width, rect.height);
         let style = match () {
-            () if !is_there => ("slot", ""),
-            () if width < PIECE_MIN => ("solid", ""),
-            () => ("cell", hue(number.into())),
+            () if !is_there => (Kind::EmptySlot, ""),
+            () if width < PIECE_MIN => (Kind::Piece { is_hued: false }, ""),
+            () => (Kind::Piece { is_hued: true }, hue(number.into())),
         };
         out.rect(piece, (width / GAP).min(SMALL_CORNER), style);
         if *is_there && Font::SmallBold.width(&pieces.len().to_string()) < width {

@@ -31,6 +31,7 @@ pub use timeout::TimeoutRing;
 use super::layout::{Detail, Layout, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
+use super::primitives::kind::{Kind, Sign};
 use super::primitives::measures::{GAP, HAIR, SMALL_CORNER, USUAL_NAME};
 use super::primitives::shape::{Align, Shapes, Style, Text, card_tone, hue};
 use super::primitives::text::{CONDENSED, Font};
@@ -213,10 +214,11 @@ impl CardDrawing {
     fn icon(&mut self, card: &Card, at: Point, scale: f64, cx: CardContext) {
         let Some((data, is_filled)) = symbol(card, cx) else { return };
         if cx.health == Health::Crashed {
-            self.contents.circle(at, CRASH_RADIUS * scale, ("sign", "tone-bad"));
-            self.contents.icon(data, at, CRASH_SCALE * scale, ("sign reversed", ""));
+            self.contents.circle(at, CRASH_RADIUS * scale, (Kind::Sign(Sign::Filled), "tone-bad"));
+            self.contents.icon(data, at, CRASH_SCALE * scale, (Kind::Sign(Sign::Reversed), ""));
         } else {
-            self.contents.icon(data, at, scale, (if is_filled { "sign" } else { "sign stroked" }, ""));
+            let paint = if is_filled { Sign::Filled } else { Sign::Stroked };
+            self.contents.icon(data, at, scale, (Kind::Sign(paint), ""));
         }
     }
 
@@ -341,7 +343,7 @@ impl CardDrawing {
             let stripe = Rect::around(Point::new(GAP, at.y), GAP, SWATCH - GAP);
             let swatch = if has_icon { Rect::around(at, SWATCH, SWATCH) } else { stripe };
             let corner = if self.timeout.is_some() { SWATCH } else { SMALL_CORNER };
-            self.contents.rect(swatch, corner.min(swatch.width / 2.0), ("cell", hue(number)));
+            self.contents.rect(swatch, corner.min(swatch.width / 2.0), (Kind::Swatch, hue(number)));
         }
         self.icon(card, at, ICON_SCALE * shrink, cx);
         has_icon

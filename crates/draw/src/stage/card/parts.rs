@@ -4,6 +4,7 @@ use super::size::{LOCK_SCALE, LOCK_WIDTH, PART_GAP, ROW, TAG_LINE};
 use super::{CardContext, CardDrawing, Tally, cells, log, meters};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, Style, ink, tone_or_grey};
 use crate::stage::primitives::text::{CONDENSED, Font, is_whole};
@@ -76,7 +77,7 @@ pub fn draw(card: &mut CardDrawing, part: &Part, earlier: Option<&Part>, rect: R
 
 /// Draws the highlight behind a value. It is always there, so that it can fade.
 fn flash(out: &mut Shapes, rect: Rect, is_on: bool) {
-    out.rect(rect.widened(GAP), SMALL_CORNER, ("flash", if is_on { "on" } else { "" }));
+    out.rect(rect.widened(GAP), SMALL_CORNER, (Kind::Ornament("flash"), if is_on { "on" } else { "" }));
 }
 
 /// Draws a value in the largest type that fits, or else in two lines. Of a list, such as `x = 5, y = 2`, it draws as many
@@ -119,11 +120,7 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     let mut left = rect.at.x;
     let mut right = rect.right();
     if row.is_large || row.is_locked {
-        out.rect(
-            rect.widened(HAIR),
-            SMALL_CORNER + HAIR,
-            (if row.is_locked { "locked" } else { "slot" }, ""),
-        );
+        out.rect(rect.widened(HAIR), SMALL_CORNER + HAIR, (Kind::RowPlate { is_locked: row.is_locked }, ""));
         left += SPACER;
         right -= SPACER;
     }
@@ -133,7 +130,7 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
             icons::LOCK,
             Point::new(left + LOCK_WIDTH / 2.0, y),
             LOCK_SCALE,
-            ("sign stroked", "tone-bad"),
+            (Kind::Padlock, "tone-bad"),
         );
         left += LOCK_WIDTH + SPACER;
     }
@@ -279,7 +276,7 @@ pub fn flow_tags(
         let mut x = if is_centred { rect.middle().x - length(line) / 2.0 } else { rect.at.x };
         for (text, width, tag) in line {
             let plate = Rect::new(x, rect.at.y + nth as f64 * TAG_LINE, *width, HEIGHT);
-            out.rect(plate, SMALL_CORNER, ("soft", tone_or_grey(tag.tone)));
+            out.rect(plate, SMALL_CORNER, (Kind::Tag, tone_or_grey(tag.tone)));
             out.text_within(text, width - GAP, plate.middle(), Align::Middle, Font::Small, ("", ""));
             plates.push(plate);
             x += width + PART_GAP;

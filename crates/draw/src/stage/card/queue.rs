@@ -2,6 +2,7 @@
 
 use super::parts::duration;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::Font;
@@ -25,12 +26,12 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, is_low: bool, time: f64
     let mut lane = Shapes::default();
     let y = room.middle().y;
     let count = queue.arrivals.len();
-    lane.rect(Rect::around(room.middle(), room.width, 2.0 * SIDE), HAIR, ("rule", ""));
+    lane.rect(Rect::around(room.middle(), room.width, 2.0 * SIDE), HAIR, (Kind::Queue, ""));
     // With the bars between its first places, even an empty lane looks like a textbook's queue.
     for nth in 1..=BARS {
         let x = room.right() - HAIR - STEP * f64::from(nth);
         if x > room.at.x + GAP {
-            lane.line(Point::new(x, y - SIDE), Point::new(x, y + SIDE), ("rule", ""));
+            lane.line(Point::new(x, y - SIDE), Point::new(x, y + SIDE), (Kind::Queue, ""));
         }
     }
     let lateness = |arrival: u64| (time - arrival as f64) / queue.too_long.max(1) as f64;
@@ -45,7 +46,7 @@ pub fn draw(out: &mut Shapes, queue: &Queue, room: Rect, is_low: bool, time: f64
     let step = ((room.width - STEP - HAIR) / shown.saturating_sub(1).max(1) as f64).min(STEP);
     for nth in (0..shown).rev() {
         let at = Point::new(room.right() - STEP / 2.0 - HAIR - step * nth as f64, y);
-        lane.circle(at, RADIUS, ("solid request", tone(queue.arrivals[nth * count / shown])));
+        lane.circle(at, RADIUS, (Kind::QueuedRequest, tone(queue.arrivals[nth * count / shown])));
     }
     if let Some(oldest) = queue.arrivals.first().filter(|_| count >= LONG && !is_low) {
         let waiting = t!("{count} waiting", count);

@@ -3,6 +3,7 @@
 use super::size::{LOCK_SCALE, LOCK_WIDTH, TABLE_LINE};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR};
 use crate::stage::primitives::shape::{Align, Shapes, ink};
 use crate::stage::primitives::text::Font;
@@ -34,7 +35,7 @@ pub fn draw(out: &mut Shapes, table: &Table, rect: Rect) {
                     icons::LOCK,
                     at + Point::new(LOCK_WIDTH / 2.0 - 1.0, 0.0),
                     LOCK_SCALE,
-                    ("sign stroked", "tone-cand"),
+                    (Kind::Padlock, "tone-cand"),
                 );
                 at.x += LOCK_WIDTH + HAIR + 1.0;
             }

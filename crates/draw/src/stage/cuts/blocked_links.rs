@@ -3,6 +3,7 @@
 use super::{Cuts, gaps};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, distance_to_segment, length};
+use crate::stage::primitives::kind::{Kind, Stub};
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::Shapes;
 use crate::stage::route::Route;
@@ -103,13 +104,13 @@ impl Cuts {
         for BlockedLink { ends: (from, to), stub, continuation } in &links {
             let strong_share = (STRONG_LENGTH / length(&stub.points())).min(STRONG_SHARE_MAX);
             let [faint, strong] = stub.split(1.0 - strong_share);
-            out.path(path(&faint), ("stub", ""));
-            out.path(path(&strong), ("stub stopped", ""));
+            out.path(path(&faint), (Kind::Stub(Stub::Start), ""));
+            out.path(path(&strong), (Kind::Stub(Stub::Stopped), ""));
             let is_way_back = |other: &BlockedLink| {
                 other.ends == (*to, *from) && other.stub.at(1.0).distance(stub.at(1.0)) < GAP
             };
             if !links.iter().any(is_way_back) {
-                out.path(path(continuation), ("stub beyond", ""));
+                out.path(path(continuation), (Kind::Stub(Stub::Beyond), ""));
             }
             let tip = continuation.at(1.0);
             out.arrowhead(
@@ -117,14 +118,14 @@ impl Cuts {
                 tip,
                 HEAD_LENGTH,
                 HEAD_WING,
-                ("stub-head", ""),
+                (Kind::Ornament("stub-head"), ""),
             );
         }
         let mut crosses: Vec<Point> = Vec::new();
         for at in links.iter().map(|link| link.stub.at(1.0)) {
             if crosses.iter().all(|other| other.distance(at) > CROSS_RADIUS) {
-                out.circle(at, CROSS_RADIUS, ("solid", "tone-bad"));
-                out.icon(CROSS, at, 1.0, ("stub-cross", ""));
+                out.circle(at, CROSS_RADIUS, (Kind::StubEnd, "tone-bad"));
+                out.icon(CROSS, at, 1.0, (Kind::Ornament("stub-cross"), ""));
                 crosses.push(at);
             }
         }

@@ -4,6 +4,7 @@ use crate::stage::content::sides::Sides;
 use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Island, Layout};
 use crate::stage::primitives::geometry::{Point, Rect, clipped, path};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, Style, ink, side_class};
 use crate::stage::primitives::text::Font;
@@ -48,8 +49,8 @@ impl Heading {
         all
     }
 
-    fn ground(&self) -> Style {
-        if self.is_tinted { ("island", "tone-good") } else { ("island untinted", "") }
+    fn ground(&self) -> Style<Kind> {
+        (Kind::Island { is_tinted: self.is_tinted }, if self.is_tinted { "tone-good" } else { "" })
     }
 
     fn attributes(&self) -> Vec<(&'static str, String)> {
@@ -110,10 +111,10 @@ impl Heading {
             // The corner of a disc's bounds lies outside the disc.
             let is_round = spot.body.width == spot.body.height;
             let at = spot.body.at.towards(spot.middle(), if is_round { 0.2 } else { 0.0 });
-            marks.icon(mark, at, MARK_SCALE, ("side-mark", side_class(nth)));
+            marks.icon(mark, at, MARK_SCALE, (Kind::SideMark, side_class(nth)));
         }
         let first_line = room.at + Point::new(PADDING, HAIR + Font::Bold.height() / 2.0);
-        shapes.icon(mark, first_line, MARK_SCALE, ("side-mark", side_class(nth)));
+        shapes.icon(mark, first_line, MARK_SCALE, (Kind::SideMark, side_class(nth)));
         let indent = Point::new(SPACE + GAP, HAIR);
         let words = Rect { width: room.width - indent.x - PADDING, ..room.moved(indent) };
         self.write(&mut shapes, words, words.at);

@@ -11,6 +11,7 @@ use super::card::fitted_layout;
 use super::content::sides::Sides;
 use super::layout::Layout;
 use super::primitives::geometry::{Point, Rect, length, path, point_at};
+use super::primitives::kind::{Kind, LinkState};
 use super::primitives::measures::{GAP, HAIR, PADDING, SPACE};
 use super::primitives::shape::{Align, Shapes, side_class};
 use super::primitives::text::Font;
@@ -258,7 +259,7 @@ pub fn tint_sides(out: &mut Shapes, region: &[Point], side: usize, stage: Rect) 
 fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: Option<CutId>) -> Shapes {
     let mut out = Shapes::default();
     for link in &line.links {
-        out.path(link.path(), ("link is-cut", ""));
+        out.path(link.path(), (Kind::Link { state: LinkState::Cut, is_busy: false }, ""));
     }
     let mut shapes = Shapes::default();
     for points in line.lines.iter().filter(|_| !line.is_scattered()) {
@@ -269,17 +270,17 @@ fn seam(line: &CutLine, button: Rect, gaps: &[Rect], layout: &Layout, selected: 
         let stroke = gaps::interrupted(&points, gaps).unwrap_or_else(|| path(&points, false));
         if !stroke.is_empty() {
             // A vertical line has no width, so tools that drive the page would regard the cut as invisible.
-            shapes.path(stroke + "l.1 .1", ("", ""));
+            shapes.path(stroke + "l.1 .1", (Kind::Seam, ""));
         }
     }
     if shapes.0.is_empty() && line.form == CutForm::Borders {
         // Without a line on the stage, the cut is where its button is.
-        shapes.rect(button, 0.0, ("hit", ""));
+        shapes.rect(button, 0.0, (Kind::Ornament("hit"), ""));
     }
     if let Some((at, way)) = one_way_sign(line, layout) {
         let mut sign = Shapes::default();
-        sign.circle(Point::default(), SIGN_RADIUS, ("", ""));
-        sign.path(ONE_WAY.to_owned(), ("", ""));
+        sign.circle(Point::default(), SIGN_RADIUS, (Kind::OneWaySign, ""));
+        sign.path(ONE_WAY.to_owned(), (Kind::OneWaySign, ""));
         let angle = px(libm::atan2(way.y, way.x).to_degrees());
         let place = format!("{} rotate({angle})", translate(at.x, at.y));
         shapes.group(vec![("class", "one-way".to_owned()), ("transform", place)], sign);

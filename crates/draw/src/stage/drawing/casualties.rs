@@ -3,6 +3,7 @@
 use super::Stage;
 use crate::stage::card::CardDrawing;
 use crate::stage::primitives::geometry::Point;
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{HAIR, SMALL_CORNER};
 use crate::stage::primitives::shape::Shape;
 use netsplit_sim::{Card, Cell, CellState, Health, Log, NodeId, Part, Status};
@@ -34,7 +35,7 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
         }
         let Some(window) = card.log else { continue };
         for slot in stranded(stage, &status, node.id).into_iter().filter_map(|index| window.slot(index)) {
-            card.contents.rect(slot, SMALL_CORNER, ("stranded", ""));
+            card.contents.rect(slot, SMALL_CORNER, (Kind::Stranded, ""));
         }
     }
 }
@@ -54,8 +55,8 @@ fn mark_unserved(card: &mut CardDrawing) {
     if card.is_person {
         card.tone = "tone-bad";
     }
-    card.contents.circle(at, SIGN_RADIUS * scale, ("unserved", ""));
-    card.contents.icon(SIGN_BAR, at, scale, ("unserved-bar", ""));
+    card.contents.circle(at, SIGN_RADIUS * scale, (Kind::Unserved, ""));
+    card.contents.icon(SIGN_BAR, at, scale, (Kind::Ornament("unserved-bar"), ""));
 }
 
 /// Whether a node has crashed, or is cut off from the side that still works.

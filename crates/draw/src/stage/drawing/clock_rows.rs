@@ -6,6 +6,7 @@ use crate::stage::content::clock_entries::ClockEntries;
 use crate::stage::content::look::Highlights;
 use crate::stage::layout::{Detail, Layout};
 use crate::stage::primitives::geometry::{Point, Rect, nearest_place};
+use crate::stage::primitives::kind::{ClockEntry, Kind};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
@@ -89,7 +90,7 @@ impl<'a> ClockRows<'a> {
             .or_else(|| is_selected.then(|| Callout::below(count, named, body, layout)))?;
 
         let mut shapes = Shapes::default();
-        shapes.rect(place, PADDING, ("hollow", ""));
+        shapes.rect(place, PADDING, (Kind::ClockCallout, ""));
         let inside = place.inflated(-GAP);
         let owner = &self.picture.cards[node.index()].title;
         let heading = Font::SmallBold.fitted(&t!("{node}'s clock", node = owner), inside.width);
@@ -135,16 +136,16 @@ impl<'a> ClockRows<'a> {
     fn draw_entry(&self, out: &mut Shapes, node: NodeId, nth: usize, place: Rect, sources: &[NodeId]) {
         let owner = self.entries.nodes[nth];
         let rect = place.inflated(-HAIR / 2.0);
-        let (kind, font, ink) = match (sources.contains(&owner), owner == node) {
-            (true, true) => ("entry own", Font::SmallBold, ""),
-            (true, false) => ("entry", Font::SmallBold, ""),
-            (false, true) => ("entry frozen own", Font::Small, "muted"),
-            (false, false) => ("entry frozen", Font::Small, "muted"),
+        let (state, font, ink) = match (sources.contains(&owner), owner == node) {
+            (true, true) => (ClockEntry::Own, Font::SmallBold, ""),
+            (true, false) => (ClockEntry::Plain, Font::SmallBold, ""),
+            (false, true) => (ClockEntry::FrozenOwn, Font::Small, "muted"),
+            (false, false) => (ClockEntry::Frozen, Font::Small, "muted"),
         };
-        out.rect(rect, clock_corner(nth, rect), (kind, hue(nth as u64 + 1)));
+        out.rect(rect, clock_corner(nth, rect), (Kind::ClockEntry(state), hue(nth as u64 + 1)));
         if self.light.compared.contains(&node) && self.light.deciding.contains(&owner) {
             let tip = Point::new(rect.middle().x, rect.bottom() - HAIR);
-            out.arrowhead(tip + Point::new(0.0, GAP), tip, PADDING, GAP + HAIR, ("deciding", ""));
+            out.arrowhead(tip + Point::new(0.0, GAP), tip, PADDING, GAP + HAIR, (Kind::DecidingEntry, ""));
         }
         let text = clock_text(self.count(node, nth), place.width);
         out.text(&text, rect.middle(), Align::Middle, font, (ink, ""));

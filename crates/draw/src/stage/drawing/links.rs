@@ -5,6 +5,7 @@ use crate::stage::cuts::Cuts;
 use crate::stage::layout::{Detail, Layout};
 use crate::stage::messages::in_flight::{Emphasis, Flight, LinkTraffic};
 use crate::stage::primitives::geometry::Point;
+use crate::stage::primitives::kind::{Kind, LinkState};
 use crate::stage::primitives::shape::{Shapes, hue};
 use crate::stage::route::Route;
 use netsplit_sim::{CardId, Figure, Frame, Health, Link, MessageId, NodeId, Payload, Picture};
@@ -119,20 +120,21 @@ pub fn draw(
             bold_arrow(&mut out, &route, depth.max(0.0));
             continue;
         }
-        let kind = match () {
-            () if is_dimmed => "link dimmed",
-            () if is_blocked => "link is-cut",
-            () if is_subject && !is_idle => "link subject",
-            () if is_faint => "link faint",
-            () if is_idle && link.hue.is_some() => "link hued idle",
-            () if is_idle => "link idle",
-            () if link.is_dashed => "link dashed",
-            () if link.hue.is_some() => "link hued",
-            () if goes || returns => "link active",
-            () => "link",
+        let state = match () {
+            () if is_dimmed => LinkState::Dimmed,
+            () if is_blocked => LinkState::Cut,
+            () if is_subject && !is_idle => LinkState::Subject,
+            () if is_faint => LinkState::Faint,
+            () if is_idle && link.hue.is_some() => LinkState::HuedIdle,
+            () if is_idle => LinkState::Idle,
+            () if link.is_dashed => LinkState::Dashed,
+            () if link.hue.is_some() => LinkState::Hued,
+            () if goes || returns => LinkState::Active,
+            () => LinkState::Plain,
         };
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
+        let kind = Kind::Link { state, is_busy: link.hue.is_none() && busy.is_some() };
         out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         for (route, has_arrow) in [(route, goes), (route.reversed(), returns)] {
             if has_arrow && is_open && !is_idle {
@@ -144,7 +146,7 @@ pub fn draw(
 }
 
 fn arrowhead(out: &mut Shapes, route: &Route, is_subject: bool) {
-    let style = ("link-head", if is_subject { "subject" } else { "" });
+    let style = (Kind::Ornament("link-head"), if is_subject { "subject" } else { "" });
     let tip = route.at(1.0);
     out.arrowhead(tip - route.direction_at(1.0), tip, HEAD_LENGTH, HEAD_WING, style);
 }
@@ -159,8 +161,8 @@ fn bold_arrow(out: &mut Shapes, route: &Route, depth: f64) {
         Route::Curve([start, first, second, _]) => Route::Curve([start, first, second, base]),
         Route::Corners(_) => *route,
     };
-    out.path(line.path(), ("link arrow", ""));
-    out.arrowhead(base, tip, BOLD_HEAD_LENGTH, BOLD_HEAD_WING, ("link-head", ""));
+    out.path(line.path(), (Kind::Link { state: LinkState::Arrow, is_busy: false }, ""));
+    out.arrowhead(base, tip, BOLD_HEAD_LENGTH, BOLD_HEAD_WING, (Kind::Ornament("link-head"), ""));
 }
 
 /// Returns the pair of nodes whose route is nearest to `at`, if any is within `radius`.

@@ -1,10 +1,11 @@
 //! Explains a card, and the marks around its parts: the icon, the timer, the speech bubble and the queue.
 
-use super::marks::{CARD, Mark, TEXT, TIMER};
+use super::marks::Mark;
 use super::parts;
 use super::words::{Context, Words, titled};
 use crate::describe;
 use crate::stage::card::{duration, part_of};
+use crate::stage::primitives::kind::Kind;
 use netsplit_sim::{Card, CardForm, CardId, Health, Icon, NodeFrame, Part};
 use netsplit_text::{capital, t, tn, tr};
 
@@ -13,7 +14,7 @@ pub fn explain(id: CardId, mark: &Mark, cx: &Context) -> Option<Words> {
     let state = cx.stage.moment.frame.nodes.get(id.index());
     let Some(card) = cx.stage.picture.cards.get(id.index()) else { return Some(in_swarm(state?, &node, cx)) };
     let part = mark.part.and_then(|nth| part_of(card, nth));
-    let counts_entries = mark.kind == TEXT && matches!(part, Some(Part::Log(_)));
+    let counts_entries = mark.kind == Kind::Text && matches!(part, Some(Part::Log(_)));
     if let Some(words) = added_by_stage(&node, mark).filter(|_| !counts_entries) {
         return Some(words);
     }
@@ -22,21 +23,22 @@ pub fn explain(id: CardId, mark: &Mark, cx: &Context) -> Option<Words> {
     }
     // A log's mark reaches below its part, and an outline shows a log without a part.
     let log = card.parts.iter().chain(&card.footer).find(|part| matches!(part, Part::Log(_)));
-    Some(match mark.family() {
-        "mark" => return parts::explain(log?, &node, mark, cx),
-        "solid" if mark.has("tone-good") => return parts::explain(log?, &node, mark, cx),
-        "cell" if mark.attribute("data-cell").is_some() => return parts::explain(log?, &node, mark, cx),
-        "cell" => Words::new(
+    Some(match mark.kind {
+        Kind::LogMark | Kind::LogMarkLabel => return parts::explain(log?, &node, mark, cx),
+        Kind::Cell(_) if mark.attribute("data-cell").is_some() => {
+            return parts::explain(log?, &node, mark, cx);
+        }
+        Kind::Swatch => Words::new(
             t!("The colour of {node}", node),
             t!("Elsewhere on the stage, this colour stands for {node}.", node),
         ),
-        TIMER => timer(card, &node, cx)?,
-        "bubble" => bubble(&node, mark, cx),
-        "rule" | "solid" => queue(card, &node)?,
-        TEXT if card.queue.is_some() && mark.area.right() <= cx.stage.layout.spot(id)?.body.at.x => {
+        Kind::Timer => timer(card, &node, cx)?,
+        Kind::Bubble { is_bad } => bubble(&node, is_bad, mark, cx),
+        Kind::Queue | Kind::QueuedRequest => queue(card, &node)?,
+        Kind::Text if card.queue.is_some() && mark.area.right() <= cx.stage.layout.spot(id)?.body.at.x => {
             queue(card, &node)?
         }
-        CARD | TEXT | "sign" => whole(card, state, cx),
+        Kind::Card | Kind::Text | Kind::Sign(_) => whole(card, state, cx),
         _ => return None,
     })
 }
@@ -47,15 +49,15 @@ fn added_by_stage(node: &str, mark: &Mark) -> Option<Words> {
         mark.label().strip_prefix('+').is_some_and(|rest| rest.starts_with(|it: char| it.is_ascii_digit()))
     };
     Some(match mark.kind {
-        "unserved" => Words::new(
+        Kind::Unserved => Words::new(
             t!("Not served"),
             t!("Because of a fault, the service can't meet all of {node}'s needs at the moment.", node),
         ),
-        "stranded" => Words::new(
+        Kind::Stranded => Words::new(
             t!("Entry out of reach"),
             t!("{node} is down or cut off, and no replica within reach holds this entry.", node),
         ),
-        TEXT | "soft" if is_count() => {
+        Kind::Text | Kind::Tag if is_count() => {
             Words::new(mark.label(), t!("{node} has more items than fit on its card.", node))
         }
         _ => return None,
@@ -134,8 +136,8 @@ fn timer(card: &Card, node: &str, cx: &Context) -> Option<Words> {
     Some(Words::new(capital(name), sentence).defining(name, cx))
 }
 
-fn bubble(node: &str, mark: &Mark, cx: &Context) -> Words {
-    let sentence = if mark.has("bad") {
+fn bubble(node: &str, is_bad: bool, mark: &Mark, cx: &Context) -> Words {
+    let sentence = if is_bad {
         t!(
             "The bubble is red because {node} got a wrong result, or hasn't got what \
              it asked for.",

@@ -1,11 +1,12 @@
 //! Explains groups, and the marks in each kind of figure.
 
 use super::lanes;
-use super::marks::{LOST, Mark, TEXT};
+use super::marks::Mark;
 use super::messages::lost_cross;
 use super::words::{Context, Words, titled};
 use crate::stage::card::{duration, note_text};
 use crate::stage::primitives::geometry::{cheapest, distance_to_segment};
+use crate::stage::primitives::kind::{Arrow, Block, KeyState, Kind, ParentLink, RingArrow};
 use crate::stage::primitives::shape::{hue, tone_or_grey};
 use netsplit_sim::{Figure, HashRing, IntervalChart, LabelledArrow, Plot, SpanWaterfall};
 use netsplit_text::{capital, t, tr};
@@ -17,16 +18,15 @@ pub fn group(index: u16, cx: &Context) -> Option<Words> {
 }
 
 pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
-    let family = mark.family();
     match cx.stage.picture.figures.get(usize::from(index))? {
-        Figure::Note(note) => (family == TEXT).then(|| {
+        Figure::Note(note) => (mark.kind == Kind::Text).then(|| {
             Words::quoting(
                 &note_text(note, cx.stage.moment.time_us),
                 t!("This remark is about the picture as a whole."),
                 cx,
             )
         }),
-        Figure::LogAxis { name, .. } => (family == TEXT).then(|| {
+        Figure::LogAxis { name, .. } => (mark.kind == Kind::Text).then(|| {
             Words::quoting(
                 &capital(name),
                 t!("These numbers are positions in the logs, which line up with each other."),
@@ -34,7 +34,9 @@ pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
             )
         }),
         Figure::Chain { captions, .. } => {
-            matches!(family, TEXT | "region" | "cell" | "transfer").then(|| {
+            let is_known =
+                matches!(mark.kind, Kind::Text | Kind::Region { .. } | Kind::Cell(_) | Kind::Arrow(_));
+            is_known.then(|| {
                 let title = if mark.texts.is_empty() { captions[1].text.clone() } else { mark.label() };
                 Words::quoting(
                     &title,
@@ -43,11 +45,11 @@ pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
                 )
             })
         }
-        Figure::Band { .. } if mark.has("faint") => Some(Words::new(
+        Figure::Band { .. } if mark.kind == Kind::Band { is_broken: true } => Some(Words::new(
             t!("Ring"),
             t!("The ring has gaps where the nodes that this side can't reach belong."),
         )),
-        Figure::Band { .. } => (family == "band").then(|| {
+        Figure::Band { .. } => (mark.kind == Kind::Band { is_broken: false }).then(|| {
             Words::quoting(
                 t!("Ring"),
                 t!("This band joins the nodes in order, and is coloured between those that \
@@ -55,15 +57,15 @@ pub fn explain(index: u16, mark: &Mark, cx: &Context) -> Option<Words> {
                 cx,
             )
         }),
-        Figure::Bus => (family == "link").then(|| {
+        Figure::Bus => (mark.kind == Kind::Bus).then(|| {
             Words::new(
                 t!("The network"),
                 t!("Every node is joined to this line, and all messages travel along it."),
             )
         }),
-        Figure::FingerTable(table) => Some(match family {
-            "soft" => Words::new(mark.label(), t!("The lookup has followed this finger.")),
-            "outlined" | TEXT => Words::new(
+        Figure::FingerTable(table) => Some(match mark.kind {
+            Kind::FollowedFinger => Words::new(mark.label(), t!("The lookup has followed this finger.")),
+            Kind::FingerTable | Kind::Text => Words::new(
                 &table.title,
                 t!("Each finger names the first node at or after its start, as far as the \
                     table's owner knows."),
@@ -94,61 +96,63 @@ fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
     let owner = owners.map(|(_, card)| card.title.as_str()).collect::<Vec<_>>().join(" / ");
     let [from, to] = mark.ends().map(|end| cx.card_near(end).map(|card| cx.name(card)).unwrap_or_default());
     let successor = t!("Successor of {from}: {to}", from, to);
-    Some(match mark.family() {
-        "arc" if mark.has("unreachable") => Words::new(
+    Some(match mark.kind {
+        Kind::Arc { is_unreachable: true } => Words::new(
             t!("Arc of the ring"),
             t!("This arc is red because its node holds keys that no client can reach."),
         ),
-        "stored" if mark.has("unreachable") => Words::new(
+        Kind::StoredKey(KeyState::Unreachable) => Words::new(
             t!("Stored key"),
             t!("This key is red because every node that stores it is down or cut off."),
         ),
-        "arc" => Words::new(
+        Kind::Arc { is_unreachable: false } => Words::new(
             titled(t!("Arc of the ring"), &owner),
             t!("A key that hashes to this arc belongs to the node with the same colour."),
         ),
-        "points" => Words::new(
+        Kind::RingPoints => Words::new(
             t!("Points on the ring"),
             t!("Each gap is a node's point, which ends the arc that the node owns."),
         ),
-        "stored" if mark.has("marked") => Words::new(
+        Kind::StoredKey(KeyState::Marked) => Words::new(
             titled(t!("Stored key"), &owner),
             t!("This key is outlined because the latest change gives it a new owner."),
         ),
-        "stored" => Words::new(
+        Kind::StoredKey(KeyState::Plain) => Words::new(
             titled(t!("Stored key"), &owner),
             t!("A dot lies at its key's hash, and has the colour of the node that stores it."),
         ),
-        "shaft" if mark.has("finger") => Words::quoting(
+        Kind::RingArrow(RingArrow::Finger) => Words::quoting(
             &t!("Finger from {from} to {to}", from, to),
             t!("A lookup can take this shortcut across the ring."),
             cx,
         ),
-        "shaft" if mark.has("hop") => Words::new(
+        Kind::RingArrow(RingArrow::Hop) => Words::new(
             t!("Hop from {from} to {to}", from, to),
             t!("The lookup has taken this step towards its key."),
         ),
-        "shaft" if mark.has("broken") => Words::new(
+        Kind::RingArrow(RingArrow::Broken) => Words::new(
             successor,
             t!(
                 "This arrow is red because {from} can't reach the node that it thinks is its successor.",
                 from
             ),
         ),
-        "shaft" if mark.has("appendage") => Words::new(
+        Kind::RingArrow(RingArrow::Appendage) => Words::new(
             successor,
             t!("This arrow is dashed because the ring doesn't lead back to {from}.", from),
         ),
-        "shaft" => {
+        Kind::RingArrow(RingArrow::Successor | RingArrow::DeadEnd) => {
             Words::new(successor, t!("{from} believes that {to} is the next node clockwise.", from, to))
         }
-        "curve" | "solid" => Words::new(
+        Kind::WantedKey | Kind::WantedKeyLine => Words::new(
             titled(t!("Wanted key"), &mark.label()),
             t!("The pin marks where the key that is being looked up lies on the ring."),
         ),
-        "outlined" => Words::new(mark.label(), t!("The lookup has taken this step towards its key.")),
-        "soft" => Words::quoting(&mark.label(), t!("A lookup can take this shortcut across the ring."), cx),
-        "rule" | TEXT => Words::quoting(
+        Kind::HopLabel => Words::new(mark.label(), t!("The lookup has taken this step towards its key.")),
+        Kind::FingerLabel => {
+            Words::quoting(&mark.label(), t!("A lookup can take this shortcut across the ring."), cx)
+        }
+        Kind::Axis | Kind::Text => Words::quoting(
             &titled(t!("Hash ring"), &mark.label()),
             t!("Hash values run clockwise around this circle, starting at the top."),
             cx,
@@ -158,22 +162,28 @@ fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
 }
 
 fn block_tree(mark: &Mark, cx: &Context) -> Option<Words> {
-    let sentence = match mark.family() {
-        "tree-block" | "parent-link" if mark.has("secret") => {
+    let sentence = match mark.kind {
+        Kind::Block(Block::Secret) | Kind::ParentLink(ParentLink::Secret) => {
             t!("This branch is dashed because its creator hasn't published it.")
         }
-        "tree-block" if mark.has("refused") => {
+        Kind::Block(Block::Refused) => {
             t!("This block is outlined in red because other nodes reject it.")
         }
-        "tree-block" if mark.has("stale") => {
+        Kind::Block(Block::Stale) => {
             t!("This block is pale because it is on a branch that has been abandoned.")
         }
-        "tree-block" => t!("Each block builds on the one to its left, and the main chain is the top row."),
-        "parent-link" if mark.has("skips") => t!("The dots stand for earlier blocks that have no room here."),
-        "parent-link" => t!("A block names its parent by its hash, and the thick line is the main chain."),
-        "cell" => t!("This marker stands on the block that its node is building on."),
-        "transfer" | "outlined" => t!("One node backs two rival blocks at the same time."),
-        TEXT => t!("This remark is about the block next to it."),
+        Kind::Block(Block::Live) => {
+            t!("Each block builds on the one to its left, and the main chain is the top row.")
+        }
+        Kind::ParentLink(ParentLink::Skips) => {
+            t!("The dots stand for earlier blocks that have no room here.")
+        }
+        Kind::ParentLink(_) => {
+            t!("A block names its parent by its hash, and the thick line is the main chain.")
+        }
+        Kind::TipMarker => t!("This marker stands on the block that its node is building on."),
+        Kind::Arrow(_) | Kind::ArrowLabel { .. } => t!("One node backs two rival blocks at the same time."),
+        Kind::Text => t!("This remark is about the block next to it."),
         _ => return None,
     };
     let title =
@@ -182,14 +192,13 @@ fn block_tree(mark: &Mark, cx: &Context) -> Option<Words> {
 }
 
 fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
-    let is_event = mark.kind == "solid" && mark.area.width < 7.0;
-    Some(match mark.family() {
-        "solid" if is_event => Words::quoting(
+    Some(match mark.kind {
+        Kind::EventDot => Words::quoting(
             &titled(&plot.title, &plot.events.1),
             t!("Each dot on the axis marks one such event."),
             cx,
         ),
-        "curve" | "solid" => {
+        Kind::Curve | Kind::CurveEnd => {
             // Curves can share a colour, but each has its name at its end.
             let is_name = |text: &&Mark| {
                 let mut curves = plot.curves.iter().filter(|curve| tone_or_grey(curve.tone) == mark.colour);
@@ -203,7 +212,7 @@ fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
                 cx,
             )
         }
-        "plot-level" => {
+        Kind::Level => {
             let (_, note) = plot.levels.get(cx.count_before(mark, &|other| other.kind == mark.kind))?;
             Words::quoting(
                 &titled(&plot.title, &note.text),
@@ -211,7 +220,7 @@ fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
                 cx,
             )
         }
-        "rule" | TEXT => {
+        Kind::Axis | Kind::Text => {
             Words::quoting(&plot.title, t!("This chart grows from left to right as the run plays."), cx)
         }
         _ => return None,
@@ -220,8 +229,8 @@ fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
 
 fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> {
     let nth = cx.count_before(mark, &|other| other.kind == mark.kind);
-    Some(match mark.family() {
-        "state-taken" => {
+    Some(match mark.kind {
+        Kind::Interval => {
             let (bar, [first, last]) =
                 chart.bars.iter().filter_map(|bar| Some((bar, bar.ends.as_ref()?))).nth(nth)?;
             Words::quoting(
@@ -230,7 +239,7 @@ fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> 
                 cx,
             )
         }
-        "soft" => {
+        Kind::Duration => {
             let bar = chart.bars.iter().filter(|bar| bar.ends.is_none()).nth(nth)?;
             Words::quoting(
                 &titled(&chart.title, &bar.caption),
@@ -238,12 +247,12 @@ fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> 
                 cx,
             )
         }
-        "curve" if mark.has("tone-lead") => Words::quoting(
+        Kind::Instant => Words::quoting(
             &chart.mark.1,
             t!("This line marks one instant, so that you can see which intervals contain it."),
             cx,
         ),
-        "curve" | "transfer" | "lifeline" | TEXT => Words::quoting(
+        Kind::IntervalEnd | Kind::Arrow(_) | Kind::Tick | Kind::Text => Words::quoting(
             &titled(&chart.title, &mark.label().replace(&chart.title, "")),
             t!("Time runs from left to right, and each bar shows a period of time."),
             cx,
@@ -253,13 +262,13 @@ fn intervals(chart: &IntervalChart, mark: &Mark, cx: &Context) -> Option<Words> 
 }
 
 fn state_tree(mark: &Mark, cx: &Context) -> Option<Words> {
-    let sentence = match mark.family() {
-        "state-taken" => t!("The run is heading for this state of the whole system."),
-        "outlined" => {
+    let sentence = match mark.kind {
+        Kind::State { is_taken: true } => t!("The run is heading for this state of the whole system."),
+        Kind::State { is_taken: false } => {
             t!("Each box is a state of the whole system: the current one, or one that can follow it.")
         }
-        "barrier" | "lifeline" => t!("The barrier keeps the run from taking this step for now."),
-        "transfer" | TEXT => {
+        Kind::Barrier | Kind::BlockedWay => t!("The barrier keeps the run from taking this step for now."),
+        Kind::Arrow(_) | Kind::Text => {
             t!("An arrow is a step from one state to another, and its words say what causes it.")
         }
         _ => return None,
@@ -274,7 +283,7 @@ fn arrow_of<'a>(all: &'a [LabelledArrow], mark: &Mark, cx: &Context) -> Option<(
     let cost = |arrow: &&LabelledArrow| {
         let from = cx.stage.layout.spot(arrow.from)?;
         let to = cx.stage.layout.spot(arrow.to)?;
-        if mark.family() == "transfer" {
+        if matches!(mark.kind, Kind::Arrow(_)) {
             return Some(from.port.distance_to(start) + to.port.distance_to(end));
         }
         let is_other = mark.texts.iter().any(|text| !arrow.label.text.contains(text.trim_end_matches('…')));
@@ -289,12 +298,16 @@ fn arrow_of<'a>(all: &'a [LabelledArrow], mark: &Mark, cx: &Context) -> Option<(
 
 fn arrow(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
     let (arrow, title) = arrow_of(all, mark, cx)?;
-    let sentence = match mark.family() {
-        "transfer" | "outlined" | "solid" | "barrier" | "lifeline" | TEXT if arrow.barrier.is_some() => {
+    let sentence = match mark.kind {
+        Kind::Arrow(_) | Kind::ArrowLabel { .. } | Kind::Barrier | Kind::BlockedWay | Kind::Text
+            if arrow.barrier.is_some() =>
+        {
             t!("This message waits at the barrier, and hasn't been delivered.")
         }
-        "transfer" if mark.has("pending") => t!("This arrow is dashed because a cut now blocks its way."),
-        "transfer" | "outlined" | "solid" => {
+        Kind::Arrow(Arrow::Pending | Arrow::TonedPending) => {
+            t!("This arrow is dashed because a cut now blocks its way.")
+        }
+        Kind::Arrow(_) | Kind::ArrowLabel { .. } => {
             t!("This arrow isn't a message in flight: it shows what one node has told \
                 the other, or expects of it.")
         }
@@ -305,16 +318,18 @@ fn arrow(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
 
 fn channel(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
     let (channel, title) = arrow_of(all, mark, cx)?;
-    let sentence = match mark.family() {
-        "transfer" if mark.has("pending") => t!("This arrow is dashed because a cut now blocks its way."),
-        "transfer" => t!("This channel carries messages in one direction only."),
-        "outlined" | "solid" if mark.texts.is_empty() => {
+    let sentence = match mark.kind {
+        Kind::Arrow(Arrow::Pending | Arrow::TonedPending) => {
+            t!("This arrow is dashed because a cut now blocks its way.")
+        }
+        Kind::Arrow(_) => t!("This channel carries messages in one direction only."),
+        Kind::Hook | Kind::HookLine => {
             return Some(Words::new(
                 t!("Channel"),
                 t!("This hook joins a label to the channel that it is about."),
             ));
         }
-        "outlined" | "solid" => t!("This label says what is known about the messages in the channel."),
+        Kind::ArrowLabel { .. } => t!("This label says what is known about the messages in the channel."),
         _ => return None,
     };
     Some(Words::new(title, sentence).defining(&channel.label.text, cx))
@@ -322,17 +337,16 @@ fn channel(all: &[LabelledArrow], mark: &Mark, cx: &Context) -> Option<Words> {
 
 fn stairs(mark: &Mark, cx: &Context) -> Option<Words> {
     let from = cx.name(cx.card_near(mark.ends()[0])?);
-    Some(match mark.family() {
-        "slot" => {
+    Some(match mark.kind {
+        Kind::Stairs => {
             Words::new(t!("Ranking"), t!("The higher a node stands on these stairs, the higher its rank."))
         }
-        "transfer" if mark.has("pending") => lost_cross(),
-        LOST => lost_cross(),
-        "transfer" => Words::new(
+        Kind::Arrow(Arrow::TonedPending) | Kind::Cross => lost_cross(),
+        Kind::Arrow(_) => Words::new(
             t!("Message from {from}", from),
             t!("A message leaves its arrow behind, so that you can see who has told whom."),
         ),
-        "outlined" => Words::quoting(
+        Kind::ArrowLabel { .. } => Words::quoting(
             &mark.label(),
             t!("This label names the messages on an arrow, and any number gives the \
                 order of sending."),
@@ -343,16 +357,16 @@ fn stairs(mark: &Mark, cx: &Context) -> Option<Words> {
 }
 
 fn waterfall(spans: &SpanWaterfall, mark: &Mark, cx: &Context) -> Option<Words> {
-    if mark.kind == TEXT {
+    if mark.kind == Kind::Text {
         return Some(Words::quoting(
             tr(spans.title),
             t!("Each row is one span: the time that a node spent on its part of a request."),
             cx,
         ));
     }
-    let is_whole = mark.kind == "solid ample";
-    let rows = cx.count_before(mark, &|other| other.kind == "solid ample") + usize::from(is_whole);
-    let bar = spans.bars.get(rows.checked_sub(1)?).filter(|_| mark.family() == "solid")?;
+    let is_whole = mark.kind == Kind::Span;
+    let rows = cx.count_before(mark, &|other| other.kind == Kind::Span) + usize::from(is_whole);
+    let bar = spans.bars.get(rows.checked_sub(1)?).filter(|_| is_whole || mark.kind == Kind::SelfTime)?;
     let time = if bar.is_open { t!("open").to_owned() } else { duration((bar.to - bar.from) as f64) };
     let sentence = if is_whole {
         t!("Where a bar is pale, the node waits for the spans below it.")

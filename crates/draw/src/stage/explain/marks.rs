@@ -3,44 +3,15 @@
 use crate::stage::card::{CardDrawing, part_of};
 use crate::stage::drawing::{Drawing, Stage};
 use crate::stage::primitives::geometry::{Point, Rect, distance_to_segment};
-use crate::stage::primitives::icons;
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, MARK, SPACE};
 use crate::stage::primitives::shape::{Shape, Style};
 use crate::stage::route::Route;
 use crate::stage::swarm::grid::Grid;
 use crate::stage::swarm::marks::swarm_messages;
 use netsplit_sim::{Card, CardId, MessageRole, Part};
+use std::mem::discriminant;
 
-/// The kinds of mark that have no CSS class of their own.
-pub const CARD: &str = "card";
-pub const PART: &str = "part";
-pub const TEXT: &str = "text";
-pub const TIMER: &str = "timer";
-const PADLOCK: &str = "padlock";
-pub const REQUEST: &str = "request";
-pub const REPLY: &str = "reply";
-pub const REJECTION: &str = "rejection";
-pub const LOST: &str = "lost-mark";
-
-/// The classes of shapes that only finish another mark, such as an arrow's head.
-const ORNAMENTS: [&str; 16] = [
-    "backing",
-    "blank",
-    "flash",
-    "gap",
-    "head",
-    "hit",
-    "lifeline-head",
-    "link-head",
-    "plot-area",
-    "remarked",
-    "strike",
-    "stub-cross",
-    "stub-head",
-    "transfer-head",
-    "tree-block-edge",
-    "unserved-bar",
-];
 /// Text on a shape that is at most this high is the shape's label, in px.
 const LABELLED_MAX: f64 = 80.0;
 /// Half the width of a hash ring's arcs, in px.
@@ -71,8 +42,8 @@ type Attributes = [(&'static str, String)];
 #[derive(Clone, Debug)]
 pub struct Mark<'a> {
     pub layer: Layer,
-    /// The shape's CSS classes.
-    pub kind: &'static str,
+    pub kind: Kind,
+    /// The CSS class of the shape's colour.
     pub colour: &'static str,
     pub area: Rect,
     /// The straight pieces of a line. Empty for any other shape.
@@ -86,7 +57,7 @@ pub struct Mark<'a> {
 }
 
 impl<'a> Mark<'a> {
-    fn new(layer: Layer, kind: &'static str, area: Rect) -> Self {
+    fn new(layer: Layer, kind: Kind, area: Rect) -> Self {
         Mark {
             layer,
             kind,
@@ -99,15 +70,9 @@ impl<'a> Mark<'a> {
         }
     }
 
-    /// Returns the first class, which stays the same when the mark's state changes.
-    pub fn family(&self) -> &'static str {
-        self.kind.split(' ').next().unwrap_or_default()
-    }
-
-    /// Returns whether the shape or its group has this class.
-    pub fn has(&self, class: &str) -> bool {
-        let all = [self.kind, self.colour, self.attribute("class").unwrap_or_default()];
-        all.iter().any(|classes| classes.split(' ').any(|own| own == class))
+    /// Returns whether the mark is of this kind, in whatever state.
+    pub fn is_like(&self, kind: Kind) -> bool {
+        discriminant(&self.kind) == discriminant(&kind)
     }
 
     pub fn attribute(&self, name: &str) -> Option<&'a str> {
@@ -127,7 +92,7 @@ impl<'a> Mark<'a> {
     pub fn distance(&self, point: Point) -> f64 {
         let to_pieces = self.line.iter().map(|[from, to]| distance_to_segment(point, *from, *to));
         let distance = to_pieces.reduce(f64::min).unwrap_or_else(|| self.area.distance_to(point));
-        if self.family() == "arc" { (distance - ARC).max(0.0) } else { distance }
+        if matches!(self.kind, Kind::Arc { .. }) { (distance - ARC).max(0.0) } else { distance }
     }
 
     /// Returns how unlikely it is that a pointer means this mark. A small mark wins over the large one beneath it.
@@ -163,11 +128,11 @@ pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
             let ring = drawn.timeout.map(|ring| ring.handle().moved(drawn.body.at));
             // The icon inside a ring is smaller, and so would always be pointed at instead.
             let is_in_ring = |mark: &Mark| {
-                mark.family() == "sign"
+                matches!(mark.kind, Kind::Sign(_))
                     && ring.is_some_and(|ring| ring.distance_to(mark.area.middle()) == 0.0)
             };
             out.extend(of_card(id, card, drawn).into_iter().filter(|mark| !is_in_ring(mark)));
-            out.extend(ring.map(|area| Mark::new(Layer::Card(id), TIMER, area)));
+            out.extend(ring.map(|area| Mark::new(Layer::Card(id), Kind::Timer, area)));
         }
     }
     network.read(&mut out, &cuts.marks.0);
@@ -186,7 +151,7 @@ pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
 pub fn of_swarm<'a>(stage: &Stage<'a>, grid: &Grid) -> Vec<Mark<'a>> {
     let mut out = Vec::new();
     Reader::new(Layer::Network).read(&mut out, &stage.cuts.shapes.0);
-    let node = |nth: usize| Mark::new(Layer::Card(CardId(nth as u16)), CARD, grid.room(nth));
+    let node = |nth: usize| Mark::new(Layer::Card(CardId(nth as u16)), Kind::Card, grid.room(nth));
     out.extend((0..grid.count()).map(node));
     for (dot, at) in swarm_messages(stage.moment, grid, None, stage.attention.steps).dots {
         out.push(Mark::new(Layer::Swarm, message_kind(dot.form, dot.gone), Rect::around(at, GAP, GAP)));
@@ -194,33 +159,34 @@ pub fn of_swarm<'a>(stage: &Stage<'a>, grid: &Grid) -> Vec<Mark<'a>> {
     out
 }
 
-fn message_kind(form: MessageRole, is_lost: bool) -> &'static str {
+fn message_kind(form: MessageRole, is_lost: bool) -> Kind {
     match form {
-        _ if is_lost => LOST,
-        MessageRole::Request => REQUEST,
-        MessageRole::Reply => REPLY,
-        MessageRole::Rejection => REJECTION,
+        _ if is_lost => Kind::Cross,
+        MessageRole::Request => Kind::Request,
+        MessageRole::Reply => Kind::Reply,
+        MessageRole::Rejection => Kind::Rejection,
     }
 }
 
 /// Returns the figure that a shape of the backdrop belongs to. The stage draws a figure with lanes by itself.
 fn figure_of(shape: &Shape, stage: &Stage) -> Option<u16> {
-    let Shape::Group(attributes, _) = shape else { return None };
-    let is_of_lanes = matches!(attribute(attributes, "class"), None | Some("sequence" | "space-time"));
+    let Shape::Group(attributes, shapes) = shape else { return None };
+    let is_ring = matches!(shapes.first(), Some(Shape::Path(_, (Kind::NodeRing, _))));
+    let is_of_lanes = !is_ring && attribute(attributes, "data-cut").is_none();
     let lanes = stage.layout.lane_figure.filter(|_| is_of_lanes).map(|figure| figure as u16);
     attribute(attributes, "data-figure").map_or(lanes, |figure| figure.parse().ok())
 }
 
 fn of_card<'a>(id: CardId, card: &Card, drawn: &'a CardDrawing) -> Vec<Mark<'a>> {
     let layer = Layer::Card(id);
-    let mut out = vec![Mark::new(layer, CARD, drawn.body)];
+    let mut out = vec![Mark::new(layer, Kind::Card, drawn.body)];
     let is_shown = |(nth, _): &&(usize, Rect)| match part_of(card, *nth) {
         Some(Part::Tags { tags, .. }) => !tags.is_empty(),
         Some(Part::Divider(name, _)) => !name.is_empty(),
         _ => true,
     };
     for (nth, area) in drawn.parts.iter().filter(is_shown) {
-        out.push(Mark { part: Some(*nth), ..Mark::new(layer, PART, area.moved(drawn.body.at)) });
+        out.push(Mark { part: Some(*nth), ..Mark::new(layer, Kind::Part, area.moved(drawn.body.at)) });
     }
     let mut shapes = Vec::new();
     Reader { origin: drawn.body.at, ..Reader::new(layer) }.read(&mut shapes, &drawn.contents.0);
@@ -245,9 +211,9 @@ fn is_covered(mark: &Mark, part: &Part) -> bool {
         | Part::Gauge(_)
         | Part::ClockFace(_) => true,
         Part::Log(_) | Part::Cells { .. } => false,
-        Part::Row(_) => matches!(mark.kind, TEXT | PADLOCK | "slot" | "locked"),
+        Part::Row(_) => matches!(mark.kind, Kind::Text | Kind::Padlock | Kind::RowPlate { .. }),
         Part::Document { .. } | Part::Tags { .. } | Part::Pieces(_) | Part::VectorClock { .. } => {
-            mark.kind == TEXT
+            mark.kind == Kind::Text
         }
     }
 }
@@ -273,13 +239,10 @@ impl<'a> Reader<'a> {
                 Shape::Circle(at, radius, style) => {
                     self.add(out, *style, Rect::around(*at, 2.0 * radius, 2.0 * radius), &[]);
                 }
-                Shape::Icon(data, at, scale, style) => {
-                    let style = if *data == icons::LOCK { (PADLOCK, "") } else { *style };
-                    self.add(out, style, Rect::around(*at, SPACE * scale, SPACE * scale), &[]);
+                Shape::Icon(_, at, scale, style) => {
+                    self.add(out, *style, Rect::around(*at, SPACE * scale, SPACE * scale), &[]);
                 }
-                // These are arrowheads, and the tail of a speech bubble.
-                Shape::Path(data, (kind, _))
-                    if data.is_empty() || *kind == "solid" || kind.starts_with("bubble") => {}
+                Shape::Path(data, _) if data.is_empty() => {}
                 Shape::Path(data, style) => {
                     let (start, line) = read_path(data);
                     let corners = line.iter().flatten().map(|at| Rect::around(*at, 0.0, 0.0));
@@ -305,13 +268,13 @@ impl<'a> Reader<'a> {
         self
     }
 
-    fn mark(self, (kind, colour): Style, area: Rect) -> Mark<'a> {
+    fn mark(self, (kind, colour): Style<Kind>, area: Rect) -> Mark<'a> {
         let area = area.scaled(self.scale).moved(self.origin);
         Mark { colour, attributes: self.attributes, ..Mark::new(self.layer, kind, area) }
     }
 
-    fn add(self, out: &mut Vec<Mark<'a>>, style: Style, area: Rect, line: &[[Point; 2]]) {
-        if !ORNAMENTS.contains(&style.0) {
+    fn add(self, out: &mut Vec<Mark<'a>>, style: Style<Kind>, area: Rect, line: &[[Point; 2]]) {
+        if !matches!(style.0, Kind::Ornament(_)) {
             let line = line.iter().map(|piece| piece.map(|at| at * self.scale + self.origin)).collect();
             out.push(Mark { line, ..self.mark(style, area) });
         }
@@ -319,10 +282,17 @@ impl<'a> Reader<'a> {
 
     /// Text belongs to the shape that was drawn just before it, if it stands on that shape.
     fn add_text(self, out: &mut Vec<Mark<'a>>, text: &'a str, area: Rect, (_, colour): Style) {
-        let own = Mark { texts: vec![text], ..self.mark((TEXT, colour), area) };
+        let own = Mark { texts: vec![text], ..self.mark((Kind::Text, colour), area) };
         let is_ground = |mark: &&mut Mark| {
             let is_plate = mark.line.is_empty()
-                && !matches!(mark.family(), TEXT | "region" | "island" | "slot" | "locked");
+                && !matches!(
+                    mark.kind,
+                    Kind::Text
+                        | Kind::Region { .. }
+                        | Kind::Island { .. }
+                        | Kind::EmptySlot
+                        | Kind::RowPlate { .. }
+                );
             let has_room = mark.area.height <= LABELLED_MAX && mark.area.width + GAP >= own.area.width;
             mark.layer == own.layer && is_plate && has_room && mark.distance(own.area.middle()) == 0.0
         };

@@ -1,9 +1,10 @@
 //! Explains a message in flight. Whether it will arrive is left for the run to show.
 
-use super::marks::{LOST, Mark, REJECTION, REPLY};
+use super::marks::Mark;
 use super::parts::cell_title;
 use super::words::{Context, Words};
 use crate::stage::card::duration;
+use crate::stage::primitives::kind::Kind;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, PayloadContent};
 use netsplit_text::t;
 
@@ -15,7 +16,7 @@ pub fn explain(number: u64, mark: &Mark, cx: &Context) -> Option<Words> {
     let time = duration(moment.time_us - message.sent as f64);
     let payload = cx.stage.picture.payloads.iter().find(|(known, _)| *known == number);
     let sentence = match payload.map(|(_, payload)| &payload.content) {
-        _ if mark.kind == LOST => loss(message, &from, &to),
+        _ if mark.kind == Kind::Cross => loss(message, &from, &to),
         _ if moment.world.holds_messages() => {
             t!("This message from {from} to {to} waits until you deliver it.", from, to)
         }
@@ -33,10 +34,10 @@ pub fn explain(number: u64, mark: &Mark, cx: &Context) -> Option<Words> {
                 time
             )
         }
-        _ if mark.kind == REJECTION => {
+        _ if mark.kind == Kind::Rejection => {
             t!("A hollow diamond is a refusal, and {from} sent this one to {to} {time} ago.", from, to, time)
         }
-        _ if mark.kind == REPLY => {
+        _ if mark.kind == Kind::Reply => {
             t!("A diamond is a reply, and {from} sent this one to {to} {time} ago.", from, to, time)
         }
         _ => t!("A dot is a message, and {from} sent this one to {to} {time} ago.", from, to, time),
@@ -64,8 +65,8 @@ fn loss(message: &MessageRecord, from: &str, to: &str) -> String {
 
 pub fn in_swarm(mark: &Mark) -> Words {
     match mark.kind {
-        LOST => lost_cross(),
-        REPLY | REJECTION => {
+        Kind::Cross => lost_cross(),
+        Kind::Reply | Kind::Rejection => {
             Words::new(t!("Reply"), t!("A diamond is a reply on its way, and a hollow one is a refusal."))
         }
         _ => Words::new(t!("Message"), t!("A small dot is a message on its way from one node to another.")),

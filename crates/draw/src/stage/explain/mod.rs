@@ -1,7 +1,7 @@
 //! Explains whatever the reader points at: what the mark is, and what it says now.
 //!
 //! A frame pays nothing for this. `marks` reads a finished [`Drawing`] back, and the other modules recognise each
-//! shape by its layer and its CSS class. A shape that none of them recognises fails `tests/labs/explanations.rs`.
+//! shape by its layer and its [`Kind`]. A shape that none of them recognises fails `tests/labs/explanations.rs`.
 //!
 //! A sentence here has to be true in every lab that draws the mark. What a row or a cell stands for comes from the
 //! lab's legend, and what a term means from its glossary.
@@ -20,6 +20,7 @@ use super::card::fitted_layout;
 use super::drawing::{Drawing, Stage};
 use super::layout::Layout;
 use super::primitives::geometry::{Point, Rect, cheapest};
+use super::primitives::kind::Kind;
 use super::primitives::measures::{GAP, PADDING, SPACE};
 use super::swarm::grid::Grid;
 use marks::{Layer, Mark};
@@ -41,7 +42,7 @@ pub struct Explanation {
     /// The straight pieces of a mark that is a line.
     pub line: Vec<[Point; 2]>,
     layer: Layer,
-    family: &'static str,
+    kind: Kind,
     /// What the tooltip stands next to, best first.
     anchors: [Rect; 2],
 }
@@ -104,7 +105,7 @@ impl<'a> Marks<'a> {
 
     /// Explains the mark at a point, or a small one within `reach` px of it, unless there is nothing to add to what it says.
     pub fn at(&self, point: Point, reach: f64) -> Option<Explanation> {
-        let is_on_card = self.all.iter().any(|mark| mark.kind == marks::CARD && mark.distance(point) == 0.0);
+        let is_on_card = self.all.iter().any(|mark| mark.kind == Kind::Card && mark.distance(point) == 0.0);
         let visible = self.all.iter().rev().filter(|mark| !is_on_card || mark.layer.is_above_ground());
         let mark = cheapest(visible, |mark| mark.cost(point, reach))?;
         self.explain(mark, Some(point)).filter(|found| !found.words.is_only_title())
@@ -115,7 +116,7 @@ impl<'a> Marks<'a> {
         let cost = |mark: &&Mark| {
             let distance = mark.area.middle().distance(earlier.area.middle());
             let is_near = distance < SPACE || matches!(mark.layer, Layer::Message(_));
-            (mark.layer == earlier.layer && mark.family() == earlier.family && is_near)
+            (mark.layer == earlier.layer && mark.is_like(earlier.kind) && is_near)
                 .then(|| distance + mark.area.size().distance(earlier.area.size()))
         };
         let now = self.explain(cheapest(&self.all, cost)?, Some(earlier.anchors[1].middle()))?;
@@ -131,7 +132,7 @@ impl<'a> Marks<'a> {
         let mut tour: Vec<Explanation> = Vec::new();
         for mark in own.chain(self.all.iter().rev().filter(|mark| !is_of_node(mark))) {
             // The node itself is always the first stop, because its tooltip tells the reader how to go on.
-            let is_first = tour.is_empty() && mark.kind == marks::CARD;
+            let is_first = tour.is_empty() && mark.kind == Kind::Card;
             let next = self.explain(mark, None).filter(|next| is_first || !next.words.is_only_title());
             tour.extend(next.filter(|next| tour.iter().all(|known| known.words != next.words)));
         }
@@ -140,7 +141,7 @@ impl<'a> Marks<'a> {
 
     /// Returns each mark's explanation, or else a description of the mark that has none.
     pub fn explain_all(&self) -> impl Iterator<Item = Result<Explanation, String>> {
-        let describe = |mark: &Mark| format!("`{} {}` in {:?}", mark.kind, mark.colour, mark.layer);
+        let describe = |mark: &Mark| format!("`{:?}` in {:?}", mark.kind, mark.layer);
         self.all.iter().map(move |mark| self.explain(mark, None).ok_or_else(|| describe(mark)))
     }
 
@@ -161,7 +162,7 @@ impl<'a> Marks<'a> {
         let middle =
             mark.line.get(mark.line.len() / 2).map_or(mark.area.middle(), |[a, b]| a.towards(*b, 0.5));
         let near = if is_vast { Rect::around(pointer.unwrap_or(middle), SPACE, SPACE) } else { mark.area };
-        let card = self.all.iter().find(|other| other.layer == mark.layer && other.kind == marks::CARD);
+        let card = self.all.iter().find(|other| other.layer == mark.layer && other.kind == Kind::Card);
         let whole =
             card.filter(|card| card.area.height < LOW_CARD).map_or(near, |card| card.area.union(near));
         Some(Explanation {
@@ -169,7 +170,7 @@ impl<'a> Marks<'a> {
             area: mark.area,
             line: mark.line.clone(),
             layer: mark.layer,
-            family: mark.family(),
+            kind: mark.kind,
             anchors: [whole, near],
         })
     }

@@ -1,7 +1,8 @@
 //! Explains links and cuts, and the rings that a lesson draws around nodes.
 
-use super::marks::{Mark, TEXT};
+use super::marks::Mark;
 use super::words::{Context, Words};
+use crate::stage::primitives::kind::{Kind, LinkState, Stub};
 use netsplit_sim::{CutId, NodeId, NodeSet, names_in_words};
 use netsplit_text::t;
 
@@ -9,69 +10,69 @@ use netsplit_text::t;
 const NAMES_MAX: usize = 5;
 
 pub fn link(mark: &Mark, cx: &Context) -> Option<Words> {
-    if mark.has("ring") || mark.kind == TEXT {
-        let title = if mark.kind == TEXT { mark.label() } else { t!("Group of nodes").to_owned() };
+    if matches!(mark.kind, Kind::NodeRing | Kind::Text) {
+        let title = if mark.kind == Kind::Text { mark.label() } else { t!("Group of nodes").to_owned() };
         return Some(Words::quoting(
             &title,
             t!("The coloured band joins the nodes that belong together here."),
             cx,
         ));
     }
-    if mark.family() != "link" {
-        return None;
-    }
+    let Kind::Link { state, is_busy } = mark.kind else { return None };
     let [start, end] = mark.ends();
     let from = cx.name(cx.card_near(start)?);
     let to = cx.name(cx.card_near(end)?);
-    let sentence = match () {
-        () if mark.has("arrow") => {
+    let sentence = match state {
+        LinkState::Arrow => {
             t!("A bold arrow shows the usual direction, which is from {from} to {to}.", from, to)
         }
-        () if mark.has("dashed") => {
+        LinkState::Dashed => {
             t!("This link is dashed because the data itself doesn't flow along it now.").to_owned()
         }
-        () if mark.has("idle") => {
+        LinkState::Idle | LinkState::HuedIdle => {
             t!("This link is faint because it isn't in use, or because one of its ends is down.").to_owned()
         }
-        () if mark.colour.starts_with("busy") => {
+        _ if is_busy => {
             t!("The thicker this link, the more messages cross it too quickly to be drawn.").to_owned()
         }
-        () if mark.has("active") => {
+        LinkState::Active => {
             t!("A message is on this link, and the arrowhead points to its receiver.").to_owned()
         }
-        () => t!("Whatever {from} and {to} send each other travels along this line.", from, to),
+        _ => t!("Whatever {from} and {to} send each other travels along this line.", from, to),
     };
     Some(Words::new(t!("Link between {from} and {to}", from, to), sentence))
 }
 
 pub fn cut(mark: &Mark, cx: &Context) -> Option<Words> {
-    Some(match mark.family() {
-        _ if mark.has("one-way") => Words::new(
+    Some(match mark.kind {
+        Kind::OneWaySign => Words::new(
             t!("One-way cut"),
             t!("Messages are blocked in the direction of the arrow, but still get \
                 through the other way."),
         ),
-        _ if mark.has("is-cut") || mark.has("stopped") => {
+        Kind::Link { state: LinkState::Cut, .. } | Kind::Stub(Stub::Stopped) => {
             Words::new(t!("Blocked link"), t!("A cut blocks messages here, and their senders aren't told."))
         }
-        _ if mark.has("seam") => tear(mark, cx),
-        "stub" if mark.has("beyond") => Words::new(
+        Kind::Seam => tear(mark, cx),
+        Kind::Stub(Stub::Beyond) => Words::new(
             t!("Blocked link"),
             t!("The blocked messages were meant for {node}.", node = cx.name(cx.card_near(mark.ends()[1])?)),
         ),
-        "stub" => Words::new(
+        Kind::Stub(Stub::Start) => Words::new(
             t!("Blocked link"),
             t!(
                 "{node} sends messages to the other side, but the partition stops them.",
                 node = cx.name(cx.card_near(mark.ends()[0])?)
             ),
         ),
-        "solid" if mark.has("tone-bad") => Words::new(
+        Kind::StubEnd => Words::new(
             t!("Blocked messages"),
             t!("Messages to the other side of the partition end at this cross."),
         ),
-        "island" | "side-mark" | TEXT if mark.attribute("data-side").is_some() => side(mark, cx),
-        "side-mark" | "lane-tint" => Words::new(
+        Kind::Island { .. } | Kind::SideMark | Kind::Text if mark.attribute("data-side").is_some() => {
+            side(mark, cx)
+        }
+        Kind::SideMark | Kind::LaneTint => Words::new(
             t!("One side of the partition"),
             t!("Nodes with the same colour and symbol are on the same side."),
         ),

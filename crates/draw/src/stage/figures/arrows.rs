@@ -3,6 +3,7 @@
 use crate::stage::cuts::Cuts;
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{Arrow, Kind};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Shapes, ink, tone_class, tone_or_grey};
 use crate::stage::primitives::text::Font;
@@ -30,7 +31,7 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
     // An arrow from before a cut mustn't look as if it got through.
     let line = |out: &mut Shapes, route: &Route, told: &LabelledArrow| {
         if cuts.blocks(told.from, told.to) {
-            out.path(route.path(), ("transfer pending", ""));
+            out.path(route.path(), (Kind::Arrow(Arrow::Pending), ""));
         } else {
             arrow(out, route, told.label.tone, true);
         }
@@ -92,7 +93,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     let length = (from.distance(to) * 0.66).max(2.0 * reach + 9.0).min(from.distance(to) - 6.0);
     let at = from + way * length;
     let parked = size.moved(way * (length - reach - 6.0));
-    out.line(from, parked.middle(), ("transfer", ""));
+    out.line(from, parked.middle(), (Kind::Arrow(Arrow::Plain), ""));
     barrier(out, at, to, label.tone);
     pill(out, &label.text, parked, label.tone);
     let lines = Font::SmallBold.two_whole_lines(words, WORDS_WIDTH);
@@ -120,17 +121,19 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
 /// Draws a barrier at `at`, and the blocked way from there to `to`.
 pub fn barrier(out: &mut Shapes, at: Point, to: Point, tone: Option<Tone>) {
     let half = (to - at).unit().turned() * BARRIER;
-    out.line(at, to, ("lifeline", "pending"));
-    out.line(at - half, at + half, ("barrier", tone_or_grey(tone)));
+    out.line(at, to, (Kind::BlockedWay, ""));
+    out.line(at - half, at + half, (Kind::Barrier, tone_or_grey(tone)));
 }
 
 /// Draws an arrow, or only its line. Without a tone, it is thin and grey.
 pub fn arrow(out: &mut Shapes, route: &Route, tone: Option<Tone>, has_head: bool) {
-    out.path(route.path(), tone.map_or(("transfer", ""), |tone| ("transfer toned", tone_class(tone))));
+    let state = if tone.is_some() { Arrow::Toned } else { Arrow::Plain };
+    let colour = tone.map_or("", tone_class);
+    out.path(route.path(), (Kind::Arrow(state), colour));
     if has_head {
         let size = if tone.is_some() { COLOURED_HEAD } else { GREY_HEAD };
-        let style = tone.map_or(("transfer-head", ""), |tone| ("solid", tone_class(tone)));
-        out.arrowhead(route.at(0.95), route.at(1.0), size, size * WING, style);
+        let head = Kind::Ornament(if tone.is_some() { "solid" } else { "transfer-head" });
+        out.arrowhead(route.at(0.95), route.at(1.0), size, size * WING, (head, colour));
     }
 }
 
@@ -151,7 +154,7 @@ pub fn plate_area(lines: &[String], at: Point) -> Rect {
 
 /// Draws a label, outlined or filled.
 pub fn plate(out: &mut Shapes, lines: &[String], area: Rect, tone: Option<Tone>, is_filled: bool) {
-    let (ground, style) = if is_filled { ("solid", ("reversed", "")) } else { ("outlined", ink(tone, "")) };
-    out.rect(area, PILL_HEIGHT / 2.0, (ground, tone_or_grey(tone)));
+    let style = if is_filled { ("reversed", "") } else { ink(tone, "") };
+    out.rect(area, PILL_HEIGHT / 2.0, (Kind::ArrowLabel { is_filled }, tone_or_grey(tone)));
     out.lines(lines, area.middle(), Font::SmallBold, style);
 }

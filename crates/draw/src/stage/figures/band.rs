@@ -2,6 +2,7 @@
 
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::shape::Shapes;
 use netsplit_sim::{NodeId, NodeSet};
 use std::f64::consts::TAU;
@@ -22,7 +23,7 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, ellipse: Rect, layout: &Lay
             .map(|step| Point::clockwise(f64::from(step) / 72.0))
             .map(|way| middle + Point::new(way.x * radii.x, way.y * radii.y))
             .collect();
-        out.path(path(&circle, true), ("band", "faint"));
+        out.path(path(&circle, true), (Kind::Band { is_broken: true }, ""));
         return;
     }
     // With no card at its bottom, the ellipse can reach below the stage.
@@ -38,7 +39,7 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, ellipse: Rect, layout: &Lay
         let is_on = [from, to].iter().all(|card| highlighted.contains(NodeId(card.0)));
         out.path(
             path(&(0..=24).map(point).collect::<Vec<_>>(), false),
-            ("band", if is_on { "on" } else { "" }),
+            (Kind::Band { is_broken: false }, if is_on { "on" } else { "" }),
         );
     }
 }

@@ -4,6 +4,7 @@ use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
 use crate::numbers::within;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{Block, Kind, ParentLink};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::primitives::text::Font;
@@ -178,14 +179,14 @@ fn link(
     let from = ancestors
         .find_map(|block| places[block as usize])
         .map_or(to - Point::new(MARKER - 2.0, 0.0), |place| Point::new(place.right(), place.middle().y));
-    let kind = match node.status {
-        _ if places[parent as usize].is_none() => "skips",
-        BlockBranchStatus::Main => "main",
-        BlockBranchStatus::Secret => "secret",
-        _ => "",
+    let state = match node.status {
+        _ if places[parent as usize].is_none() => ParentLink::Skips,
+        BlockBranchStatus::Main => ParentLink::Main,
+        BlockBranchStatus::Secret => ParentLink::Secret,
+        _ => ParentLink::Side,
     };
     let bend = Point::new((to.x - from.x) * 0.7, 0.0);
-    out.path(Route::Curve([from, from + bend, to - bend, to]).path(), ("parent-link", kind));
+    out.path(Route::Curve([from, from + bend, to - bend, to]).path(), (Kind::ParentLink(state), ""));
 }
 
 fn block(
@@ -201,17 +202,17 @@ fn block(
     let is_live = is_live && !is_void;
     let is_ordinary =
         is_live && !matches!(node.status, BlockBranchStatus::Secret | BlockBranchStatus::Refused);
-    let kind = match node.status {
-        BlockBranchStatus::Secret => "tree-block secret",
-        BlockBranchStatus::Refused => "tree-block refused",
-        _ if !is_live => "tree-block stale",
-        _ => "tree-block",
+    let state = match node.status {
+        BlockBranchStatus::Secret => Block::Secret,
+        BlockBranchStatus::Refused => Block::Refused,
+        _ if !is_live => Block::Stale,
+        _ => Block::Live,
     };
-    out.rect(place, CORNER, ("blank", ""));
-    out.rect(place, CORNER, (kind, if node.hue == 0 { "unowned" } else { hue(node.hue) }));
+    out.rect(place, CORNER, (Kind::Ornament("blank"), ""));
+    out.rect(place, CORNER, (Kind::Block(state), if node.hue == 0 { "unowned" } else { hue(node.hue) }));
     let tone = note.and_then(|note| note.tone);
     if let Some(tone) = tone.filter(|_| is_ordinary) {
-        out.rect(place, CORNER, ("tree-block-edge", tone_class(tone)));
+        out.rect(place, CORNER, (Kind::Ornament("tree-block-edge"), tone_class(tone)));
     }
     let room = place.width - 2.0;
     let has_two_lines = place.height >= TWO_LINES;
@@ -227,7 +228,7 @@ fn block(
         if is_void {
             let middle = place.middle() + half;
             let reach = Point::new(width / 2.0 + 2.0, 0.0);
-            out.line(middle - reach, middle + reach, ("strike", ""));
+            out.line(middle - reach, middle + reach, (Kind::Ornament("strike"), ""));
         }
     }
 }
@@ -287,7 +288,7 @@ fn markers(
     for (nth, (name, colour)) in names.iter().enumerate() {
         let width = natural(name) - if nth == 0 { excess } else { 0.0 };
         let marker = Rect::new(left, area.at.y, width - 1.0, MARKER);
-        out.rect(marker, CORNER - 1.0, ("cell", colour.map_or("unowned", hue)));
+        out.rect(marker, CORNER - 1.0, (Kind::TipMarker, colour.map_or("unowned", hue)));
         out.text_within(name, width - GAP, marker.middle(), Align::Middle, Font::Small, ("", ""));
         left += width;
     }

@@ -2,6 +2,7 @@
 
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::shape::Shapes;
 use crate::stage::route::Route;
 
@@ -11,9 +12,9 @@ pub fn draw(out: &mut Shapes, rect: Rect, layout: &Layout) {
     let mut right = rect.at.x;
     for (_, spot) in layout.shown() {
         let [start, end] = Route::stub(spot.port, y);
-        out.line(start, end, ("link", "faint"));
+        out.line(start, end, (Kind::Bus, ""));
         left = left.min(end.x);
         right = right.max(end.x);
     }
-    out.line(Point::new(left, y), Point::new(right, y), ("link", "faint busy3"));
+    out.line(Point::new(left, y), Point::new(right, y), (Kind::Bus, "busy3"));
 }

@@ -3,6 +3,7 @@
 use super::arrows::arrow;
 use crate::stage::card::{cell, cell_width};
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::LARGE_CORNER;
 use crate::stage::primitives::shape::{Align, Shapes, ink};
 use crate::stage::primitives::text::Font;
@@ -33,7 +34,7 @@ pub fn draw(out: &mut Shapes, captions: &[Note; 2], cells: &[Cell], rect: Rect) 
             rect.width.min(PANEL_WIDTH),
             height,
         );
-        out.rect(panel, LARGE_CORNER, ("region", ""));
+        out.rect(panel, LARGE_CORNER, (Kind::Region { is_toned: false }, ""));
     }
     let rect = Rect::around(rect.middle(), rect.width.min(PANEL_WIDTH) - LARGE_CORNER, rect.height);
     for (caption, above) in captions.iter().zip([1.5, 0.5]) {

@@ -4,6 +4,7 @@ use super::FigureContext;
 use super::arrows::{arrow, plate, plate_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{Arrow, Kind};
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::{Shapes, tone_or_grey};
 use crate::stage::primitives::text::Font;
@@ -88,13 +89,13 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         let is_used = flights.iter().any(|(_, it)| (it.name.from.into(), it.name.to.into()) == (*from, *to));
         let layer = if is_used || label.tone.is_some() { &mut busy } else { &mut idle };
         if cuts.blocks(*from, *to) {
-            layer.path(route.path(), ("transfer toned pending", tone_or_grey(label.tone)));
+            layer.path(route.path(), (Kind::Arrow(Arrow::TonedPending), tone_or_grey(label.tone)));
             layer.arrowhead(
                 route.at(0.95),
                 route.at(1.0),
                 HEAD_LENGTH,
                 HEAD_WING,
-                ("solid", tone_or_grey(label.tone)),
+                (Kind::Ornament("solid"), tone_or_grey(label.tone)),
             );
         } else {
             arrow(layer, route, label.tone, true);
@@ -134,8 +135,8 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         };
         let Some((hook, area)) = places.find(is_free) else { continue };
         let tone = tone_or_grey(label.tone);
-        trays.line(hook, area.middle(), ("outlined", tone));
-        trays.rect(Rect::around(hook, HOOK, HOOK), HOOK / 2.0, ("solid", tone));
+        trays.line(hook, area.middle(), (Kind::HookLine, tone));
+        trays.rect(Rect::around(hook, HOOK, HOOK), HOOK / 2.0, (Kind::Hook, tone));
         plate(&mut trays, &lines, area, label.tone, *is_filled);
         taken.push(area);
     }

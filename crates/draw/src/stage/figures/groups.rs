@@ -3,6 +3,7 @@
 use crate::stage::content::look::NodeRing;
 use crate::stage::layout::{GROUP_LABEL_HEIGHT, GROUP_PADDING, Layout};
 use crate::stage::primitives::geometry::{Point, Rect, nearest_place, path};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{HAIR, LARGE_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, ink, side_class, tone_class};
 use crate::stage::primitives::text::Font;
@@ -36,8 +37,9 @@ pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
             let island = layout.islands.iter().find(|island| island.area.overlaps(&rect));
             // A region around the islands would hide them.
             let is_around = island.is_some_and(|island| rect.at.y < island.area.at.y);
-            let plain = if island.is_some() { "region on-island" } else { "region" };
-            let style = group.tone.map_or((plain, ""), |tone| ("region toned", tone_class(tone)));
+            let plain = if island.is_some() { "on-island" } else { "" };
+            let style =
+                (Kind::Region { is_toned: group.tone.is_some() }, group.tone.map_or(plain, tone_class));
             for patch in patches.iter().filter(|_| !group.is_heading && !is_around) {
                 shapes.rect(*patch, LARGE_CORNER, style);
             }
@@ -115,9 +117,9 @@ pub fn rings(out: &mut Shapes, rings: &[NodeRing], layout: &Layout) {
         let Some(last) = bodies.last() else { continue };
         let mut band = Shapes::default();
         let middles: Vec<Point> = bodies.iter().map(Rect::middle).collect();
-        band.path(path(&middles, middles.len() > 2), ("", ""));
+        band.path(path(&middles, middles.len() > 2), (Kind::NodeRing, ""));
         for body in &bodies {
-            band.rect(body.inflated(7.0 + 5.0 * nth as f64), 14.0, ("", ""));
+            band.rect(body.inflated(7.0 + 5.0 * nth as f64), 14.0, (Kind::NodeRing, ""));
         }
         out.group(vec![("class", format!("ring {}", side_class(nth)))], band);
         let taken = out.texts().into_iter().map(crate::stage::primitives::shape::Text::bounds);

@@ -6,6 +6,7 @@
 use super::FigureContext;
 use crate::stage::layout::lifelines::Lifelines;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{Kind, Lifeline};
 use crate::stage::primitives::measures::{GAP, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, hue, ink, tone_class};
 use crate::stage::primitives::text::Font;
@@ -38,7 +39,7 @@ pub fn draw(out: &mut Shapes, bars: &[OperationBar], rect: Rect, cx: FigureConte
     let lanes = &Lifelines::from_cards(cx.layout, rect, cx.picture.cards.len(), &is_person);
     let Lifelines { is_tall, span, .. } = *lanes;
     for across in lanes.shown() {
-        lanes.draw_plain(out, across, ["lifeline", "lifeline-head"]);
+        lanes.draw_plain(out, across, [Kind::Lifeline(Lifeline::Up), Kind::Ornament("lifeline-head")]);
     }
     if let Some(last) = lanes.shown().last() {
         let at = if is_tall {
@@ -132,14 +133,14 @@ fn places(
 
 fn draw_bar(out: &mut Shapes, bar: &OperationBar, rect: Rect, font: Font, has_full_width: bool) {
     let mut shapes = Shapes::default();
-    shapes.rect(rect, BAR_CORNER, ("blank", ""));
+    shapes.rect(rect, BAR_CORNER, (Kind::Ornament("blank"), ""));
     shapes.rect(
         rect,
         BAR_CORNER,
-        (if bar.to.is_some() { "cell" } else { "cell open" }, bar.hue.map_or("unowned", hue)),
+        (Kind::Operation { is_open: bar.to.is_none() }, bar.hue.map_or("unowned", hue)),
     );
     if let Some(tone) = bar.remark.tone {
-        shapes.rect(rect, BAR_CORNER, ("remarked", tone_class(tone)));
+        shapes.rect(rect, BAR_CORNER, (Kind::Ornament("remarked"), tone_class(tone)));
     }
     let room = rect.width - 2.0 * BAR_PADDING;
     let lines = if has_full_width {

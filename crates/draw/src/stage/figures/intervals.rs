@@ -2,6 +2,7 @@
 
 use super::arrows::{arrow, plate_area};
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, Style, tone_class};
 use crate::stage::primitives::text::Font;
@@ -69,7 +70,7 @@ impl Plot {
         let place = self.place(middle, width);
         // A caption that is too long for its side interrupts the line.
         if (place.at.x..place.right()).contains(&self.mark) {
-            out.rect(place, 0.0, ("gap", ""));
+            out.rect(place, 0.0, (Kind::Ornament("gap"), ""));
         }
         self.write(out, &bar.caption, middle, Font::SmallBold, ("toned", tone_class(bar.tone)));
     }
@@ -98,15 +99,15 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
         out.rect(
             plot.outline(duration, area.middle().y, area.height),
             0.0,
-            ("soft", tone_class(duration.tone)),
+            (Kind::Duration, tone_class(duration.tone)),
         );
     }
     arrow(out, &Route::Straight(at(0.0, bottom), at(1.0, bottom)), None, true);
     let (mark, name) = &chart.mark;
-    out.line(at(*mark, top), at(*mark, bottom), ("curve", "tone-lead"));
+    out.line(at(*mark, top), at(*mark, bottom), (Kind::Instant, "tone-lead"));
     plot.write(out, name, at(*mark, top - PADDING - HAIR), Font::Bold, ("toned", "tone-lead"));
     for (share, name) in &chart.ticks {
-        out.line(at(*share, bottom), at(*share, bottom + TICK), ("lifeline", ""));
+        out.line(at(*share, bottom), at(*share, bottom + TICK), (Kind::Tick, ""));
         plot.write(out, name, at(*share, bottom + TEXT_HEIGHT), Font::Small, ("muted", ""));
     }
     let lane = (area.height - GAP) / lanes;
@@ -131,7 +132,7 @@ pub fn draw(out: &mut Shapes, chart: &IntervalChart, rect: Rect) {
 }
 
 fn interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, [first, last]: &[String; 2], outline: Rect) {
-    out.rect(outline, SMALL_CORNER, ("state-taken", tone_class(bar.tone)));
+    out.rect(outline, SMALL_CORNER, (Kind::Interval, tone_class(bar.tone)));
     let middle = outline.middle();
     let [left, right] = [outline.at.x, outline.right()].map(|x| Point::new(x, middle.y));
     let widths = [first, last].map(|end| Font::Small.width(end) + CLEARANCE + 1.0);
@@ -154,16 +155,16 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     let axis = plot.area.bottom();
     let mut free = plot.area.at.x;
     for (x, name) in [outline.at.x, outline.right()].into_iter().zip(ends) {
-        out.line(Point::new(x, outline.middle().y), Point::new(x, axis + TICK), ("curve", tone));
+        out.line(Point::new(x, outline.middle().y), Point::new(x, axis + TICK), (Kind::IntervalEnd, tone));
         let width = Font::Bold.width(name);
         let middle = Point::new(x.max(free + width / 2.0), axis + TEXT_HEIGHT);
         plot.write(out, name, middle, Font::Bold, ("toned", tone));
         free = middle.x + width / 2.0 + PADDING;
     }
-    out.rect(outline, SMALL_CORNER, ("state-taken", tone));
+    out.rect(outline, SMALL_CORNER, (Kind::Interval, tone));
     // Whether the mark lies within the interval is the point of this chart, so the bar must not hide it.
     let cut = crate::numbers::within(plot.mark, outline.at.x, outline.right());
-    out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), ("curve", "tone-lead"));
+    out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), (Kind::Instant, "tone-lead"));
     let before = cut - outline.at.x;
     let after = outline.right() - cut;
     let (x, width) = if before > after { (outline.at.x, before) } else { (cut, after) };

@@ -6,6 +6,7 @@ use crate::stage::cuts::position::CutLine;
 use crate::stage::layout::Layout;
 use crate::stage::layout::lifelines::Lifelines;
 use crate::stage::primitives::geometry::{Point, path};
+use crate::stage::primitives::kind::{Kind, LinkState};
 use crate::stage::primitives::shape::{Shapes, side_class};
 use crate::stage::route::Route;
 use netsplit_engine::moment::Moment;
@@ -74,7 +75,7 @@ impl Partition {
             let rank = sides.iter().filter(|other| other.iter().next() < side.iter().next()).count();
             for (from, to) in bands.spans(side).map(|(from, to)| (from.max(near), to.min(far))) {
                 let span = (self.span.0.max(lanes.span.0), self.span.1);
-                let style = ("lane-tint", side_class(if *one_way { nth } else { rank }));
+                let style = (Kind::LaneTint, side_class(if *one_way { nth } else { rank }));
                 out.rect(lanes.bar(span, f64::midpoint(from, to), to - from), 0.0, style);
             }
         }
@@ -90,10 +91,13 @@ impl Partition {
         for start in self.line.lines.iter().filter_map(|line| line.first()) {
             let points = [lanes.span.0, self.span.0.max(lanes.span.0), self.span.1]
                 .map(|along| lanes.point(along, lanes.across(*start)));
-            shapes.path(path(&points[1..], false), ("", ""));
+            shapes.path(path(&points[1..], false), (Kind::Seam, ""));
             // A thin guide shows that this is the same cut as the one between the cards.
             if self.times.1 == Micros::MAX {
-                out.path(path(&points[..2], false), ("link is-cut", ""));
+                out.path(
+                    path(&points[..2], false),
+                    (Kind::Link { state: LinkState::Cut, is_busy: false }, ""),
+                );
             }
         }
         let opacity = if self.times.1 == Micros::MAX { "1" } else { "0.45" };

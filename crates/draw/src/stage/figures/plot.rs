@@ -2,6 +2,7 @@
 
 use crate::numbers::{number, within};
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
@@ -102,13 +103,13 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
     }
     let mut labels = Labels { room, taken: Vec::new(), shapes: Shapes::default() };
     let [top_left, _, bottom_right, origin] = area.corners();
-    out.path(path(&[top_left, origin, bottom_right], false), ("rule", ""));
+    out.path(path(&[top_left, origin, bottom_right], false), (Kind::Axis, ""));
     for curve in &plot.curves {
         draw_curve(out, curve, &frame, &mut labels);
     }
     for (value, note) in &plot.levels {
         let start = frame.place((x.0, *value));
-        out.line(start, Point::new(area.right(), start.y), ("plot-level", tone_or_grey(note.tone)));
+        out.line(start, Point::new(area.right(), start.y), (Kind::Level, tone_or_grey(note.tone)));
         labels.add(&note.text, note.tone, start + Point::new(GAP, -LINE / 2.0), Point::new(0.0, LINE));
     }
     let below = Point::new(0.0, TEXT_BELOW - PADDING);
@@ -119,7 +120,7 @@ pub fn draw(out: &mut Shapes, plot: &Plot, rect: Rect, time: f64) {
         .map(|at| frame.place((*at, frame.y.0)))
         .collect();
     for dot in &dots {
-        out.circle(*dot, DOT, ("solid", "tone-follow"));
+        out.circle(*dot, DOT, (Kind::EventDot, "tone-follow"));
     }
     if let Some(dot) = dots.last() {
         let start = *dot + below - Point::new(Font::SmallBold.width(words) / 2.0, 0.0);
@@ -139,12 +140,12 @@ fn draw_curve(out: &mut Shapes, curve: &PlotCurve, frame: &Frame, labels: &mut L
     let mut places: Vec<Point> = frame.visible(&curve.points).into_iter().map(|it| frame.place(it)).collect();
     let tone = tone_or_grey(curve.tone);
     let (Some(&start), Some(&end)) = (places.first(), places.last()) else { return };
-    out.path(path(&places, false), ("curve", tone));
+    out.path(path(&places, false), (Kind::Curve, tone));
     if curve.is_filled {
         let zero = frame.place((0.0, 0.0)).y;
         places.extend([Point::new(end.x, zero), Point::new(start.x, zero)]);
-        out.path(path(&places, true), ("plot-area", tone));
+        out.path(path(&places, true), (Kind::Ornament("plot-area"), tone));
     }
-    out.circle(end, END_DOT, ("solid", tone));
+    out.circle(end, END_DOT, (Kind::CurveEnd, tone));
     labels.add(&curve.name, curve.tone, end + Point::new(PADDING + 1.0, 0.0), Point::new(0.0, -PADDING));
 }

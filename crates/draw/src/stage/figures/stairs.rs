@@ -6,6 +6,7 @@ use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::{Arrow, Kind};
 use crate::stage::primitives::measures::{HAIR, PADDING, SPACE};
 use crate::stage::primitives::shape::{Shapes, tone_class};
 use crate::stage::route::Route;
@@ -74,7 +75,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         }
         let tip = route.at(1.0);
         if is_lost {
-            out.path(route.path(), ("transfer toned pending", tone_class(tone)));
+            out.path(route.path(), (Kind::Arrow(Arrow::TonedPending), tone_class(tone)));
             labels.cross(tip + (route.at(0.98) - tip).unit() * 7.0, 1.0);
         } else {
             arrow(out, &route, Some(tone), true);
@@ -162,5 +163,5 @@ fn steps(out: &mut Shapes, cards: &[Rect]) {
         outline.extend([card.at.x, end].map(|x| Point::new(x, card.bottom())));
     }
     outline.push(Point::new(highest.right(), lowest.bottom() + PADDING));
-    out.path(path(&outline, true), ("slot", ""));
+    out.path(path(&outline, true), (Kind::Stairs, ""));
 }

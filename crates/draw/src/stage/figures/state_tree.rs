@@ -3,6 +3,7 @@
 use super::arrows::{arrow, barrier, plate_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
@@ -87,17 +88,13 @@ pub fn draw(out: &mut Shapes, tree: &StateTree, rect: Rect, layout: &Layout) {
 fn label(out: &mut Shapes, words: &Note, at: Point, width: f64) {
     if !words.text.is_empty() {
         let lines = Font::Small.two_lines(&words.text, width);
-        out.rect(plate_area(&lines, at), 0.0, ("gap", ""));
+        out.rect(plate_area(&lines, at), 0.0, (Kind::Ornament("gap"), ""));
         out.lines(&lines, at, Font::Small, ink(words.tone, ""));
     }
 }
 
 fn state(out: &mut Shapes, branch: &Branch, place: Rect) {
-    out.rect(
-        place,
-        PADDING,
-        (if branch.is_taken { "state-taken" } else { "outlined" }, tone_or_grey(branch.title.tone)),
-    );
+    out.rect(place, PADDING, (Kind::State { is_taken: branch.is_taken }, tone_or_grey(branch.title.tone)));
     let middle = place.middle();
     let half = Point::new(0.0, if branch.caption.is_empty() { 0.0 } else { PADDING });
     let title = Font::Bold.fitted(&branch.title.text, place.width - GAP);

@@ -3,6 +3,7 @@
 
 use super::FigureContext;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, tone_class};
 use crate::stage::primitives::text::Font;
@@ -72,10 +73,10 @@ pub fn draw(out: &mut Shapes, waterfall: &SpanWaterfall, rect: Rect, cx: FigureC
                 height * BAR_SHARE,
             )
         };
-        row.rect(piece((bar.from, bar.to)), 2.0, ("solid ample", tone));
+        row.rect(piece((bar.from, bar.to)), 2.0, (Kind::Span, tone));
         let own = self_time(bar, &bars[nth + 1..]);
         for times in own.iter().filter(|(from, to)| from < to) {
-            row.rect(piece(*times), 2.0, ("solid", tone));
+            row.rect(piece(*times), 2.0, (Kind::SelfTime, tone));
         }
         let waits = own.iter().zip(&own[1..]).map(|(before, after)| piece((before.1, after.0)));
         if let Some(wait) =

@@ -4,6 +4,7 @@
 
 use super::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, cheapest, path};
+use crate::stage::primitives::kind::{Kind, Lifeline};
 use crate::stage::primitives::shape::Shapes;
 use netsplit_sim::NodeId;
 
@@ -54,22 +55,22 @@ impl Lifelines {
         Rect { at: self.point(from, across - thickness / 2.0), width: size.x, height: size.y }
     }
 
-    /// Draws a lane that only shows which way time flows, with these classes for its line and its arrowhead.
-    pub fn draw_plain(&self, out: &mut Shapes, across: f64, [line, head]: [&'static str; 2]) {
+    /// Draws a lane that only shows which way time flows, with these kinds for its line and its arrowhead.
+    pub fn draw_plain(&self, out: &mut Shapes, across: f64, [line, head]: [impl Into<Kind>; 2]) {
         let at = |back: f64, aside: f64| self.point(self.span.1 - back, across + aside);
         out.line(self.point(self.span.0, across), at(8.0, 0.0), (line, ""));
         out.path(path(&[at(0.0, 0.0), at(9.0, 4.0), at(9.0, -4.0)], true), (head, ""));
     }
 
-    /// Draws a lane that shows how its node has fared. Each stretch is given by its end and its class.
-    pub fn draw(&self, out: &mut Shapes, start: Point, stretches: &[(f64, &'static str)]) {
+    /// Draws a lane that shows how its node has fared. Each stretch is given by its end and its state.
+    pub fn draw(&self, out: &mut Shapes, start: Point, stretches: &[(f64, Lifeline)]) {
         let mut from = start;
-        for &(along, class) in stretches {
+        for &(along, state) in stretches {
             let to = self.point(along, self.across(start));
-            out.line(from, to, ("lifeline", class));
+            out.line(from, to, (Kind::Lifeline(state), ""));
             from = to;
         }
-        out.arrowhead(start, from, 9.0, 3.8, ("lifeline-head", ""));
+        out.arrowhead(start, from, 9.0, 3.8, (Kind::Ornament("lifeline-head"), ""));
     }
 }
 

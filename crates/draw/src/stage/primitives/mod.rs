@@ -2,6 +2,7 @@
 
 pub mod geometry;
 pub(super) mod icons;
+pub mod kind;
 pub mod measures;
 pub mod shape;
 pub mod text;

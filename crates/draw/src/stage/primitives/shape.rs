@@ -4,6 +4,7 @@
 
 use super::geometry::{Point, Rect, path};
 use super::icons;
+use super::kind::Kind;
 use super::text::{CONDENSED, Font};
 use crate::class::class;
 use crate::markup::Element;
@@ -13,19 +14,19 @@ use netsplit_sim::{Health, Tone};
 /// How much wider than its room text can be and still count as fitting, in px.
 const ROUNDING: f64 = 0.1;
 
-/// A shape's CSS classes: what it is, then its colour. Either can be empty.
-pub type Style = (&'static str, &'static str);
+/// What a shape is, then the CSS class of its colour, which can be empty. Text has CSS classes in place of a [`Kind`].
+pub type Style<K = &'static str> = (K, &'static str);
 
 #[derive(Clone, Debug, PartialEq)]
 pub enum Shape {
     /// A rectangle and the radius of its corners.
-    Rect(Rect, f64, Style),
+    Rect(Rect, f64, Style<Kind>),
     /// A circle's centre and radius.
-    Circle(Point, f64, Style),
+    Circle(Point, f64, Style<Kind>),
     /// SVG path data.
-    Path(String, Style),
+    Path(String, Style<Kind>),
     /// A path that is drawn around its origin, with its position and scale.
-    Icon(&'static str, Point, f64, Style),
+    Icon(&'static str, Point, f64, Style<Kind>),
     Text(Text),
     /// Text in a font that only the style sheet knows, and a point on its baseline.
     Label(String, Point, Align, Style),
@@ -69,7 +70,7 @@ impl Text {
     }
 }
 
-/// A list of shapes, from back to front.
+/// A list of shapes, from back to front. A shape that `explain` needn't recognise can give its CSS classes as its kind.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Shapes(pub Vec<Shape>);
 
@@ -79,37 +80,44 @@ impl Shapes {
         Shapes(vec![Shape::Title(title)])
     }
 
-    pub fn rect(&mut self, rect: Rect, radius: f64, style: Style) {
-        self.0.push(Shape::Rect(rect, radius, style));
+    pub fn rect(&mut self, rect: Rect, radius: f64, style: Style<impl Into<Kind>>) {
+        self.0.push(Shape::Rect(rect, radius, (style.0.into(), style.1)));
     }
 
-    pub fn circle(&mut self, at: Point, radius: f64, style: Style) {
-        self.0.push(Shape::Circle(at, radius, style));
+    pub fn circle(&mut self, at: Point, radius: f64, style: Style<impl Into<Kind>>) {
+        self.0.push(Shape::Circle(at, radius, (style.0.into(), style.1)));
     }
 
-    pub fn path(&mut self, data: String, style: Style) {
-        self.0.push(Shape::Path(data, style));
+    pub fn path(&mut self, data: String, style: Style<impl Into<Kind>>) {
+        self.0.push(Shape::Path(data, (style.0.into(), style.1)));
     }
 
-    pub fn line(&mut self, from: Point, to: Point, style: Style) {
+    pub fn line(&mut self, from: Point, to: Point, style: Style<impl Into<Kind>>) {
         self.path(path(&[from, to], false), style);
     }
 
     /// Adds an arrowhead that points away from `from`. `wing` is half its width.
-    pub fn arrowhead(&mut self, from: Point, tip: Point, length: f64, wing: f64, style: Style) {
+    pub fn arrowhead(
+        &mut self,
+        from: Point,
+        tip: Point,
+        length: f64,
+        wing: f64,
+        style: Style<impl Into<Kind>>,
+    ) {
         let way = (tip - from).unit();
         let base = tip - way * length;
         let side = way.turned() * wing;
         self.path(path(&[tip, base + side, base - side], true), style);
     }
 
-    pub fn icon(&mut self, data: &'static str, at: Point, scale: f64, style: Style) {
-        self.0.push(Shape::Icon(data, at, scale, style));
+    pub fn icon(&mut self, data: &'static str, at: Point, scale: f64, style: Style<impl Into<Kind>>) {
+        self.0.push(Shape::Icon(data, at, scale, (style.0.into(), style.1)));
     }
 
     /// Adds the cross that marks a lost message or a crash.
     pub fn cross(&mut self, at: Point, scale: f64) {
-        self.icon(icons::CROSS, at, scale, ("lost-mark", ""));
+        self.icon(icons::CROSS, at, scale, (Kind::Cross, ""));
     }
 
     /// Adds a line of text, unless it is empty, and returns its width.
@@ -229,7 +237,7 @@ impl Shape {
             Shape::Title(text) => return Element::new("title").child(text),
             Shape::Group(attributes, shapes) => return group(attributes, shapes),
         };
-        element.attribute("class", class!(kind, colour))
+        element.attribute("class", class!(kind.class(), colour))
     }
 }
 

@@ -3,6 +3,7 @@
 use super::{BETWEEN, SiteDrawing, SiteHeading, attributes, distances};
 use crate::stage::layout::{GROUP_LABEL_HEIGHT, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shape, Shapes};
 use crate::stage::primitives::text::Font;
@@ -41,7 +42,11 @@ pub fn draw(out: &mut SiteDrawing, moment: &Moment, picture: &Picture, layout: &
             shapes.rect(
                 outline,
                 LARGE_CORNER,
-                if is_down { ("island", "tone-idle") } else { ("hollow", "") },
+                if is_down {
+                    (Kind::Island { is_tinted: true }, "tone-idle")
+                } else {
+                    (Kind::Other("hollow"), "")
+                },
             );
         }
         // An island's own heading counts its servers.

@@ -6,6 +6,7 @@ use crate::stage::card::clock_cells;
 use crate::stage::content::look::Highlights;
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::shape::{Align, Shapes, Style};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
@@ -286,7 +287,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
         if let Some(area) = areas.find(|area| is_free(area, plan, layout, taken) && !is_crossed(area)) {
             // A line between the two events would look like a message.
             for end in partner.into_iter().flat_map(|partner| [dot, plan.position(partner)]) {
-                out.circle(end, 10.0, ("unordered", ""));
+                out.circle(end, 10.0, (Kind::ComparedEvent, ""));
             }
             out.lines(lines, area.middle(), Font::Small, style);
             taken.push(area);

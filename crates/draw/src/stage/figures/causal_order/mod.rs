@@ -11,6 +11,7 @@ use crate::stage::content::look::Highlights;
 use crate::stage::layout::Layout;
 use crate::stage::messages::in_flight::Flight;
 use crate::stage::primitives::geometry::{Point, Rect, cheapest};
+use crate::stage::primitives::kind::{Arrow, Kind, Lifeline};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
@@ -89,10 +90,10 @@ pub fn draw(
         let at = plan.position(placed);
         if placed.event.kind == EventKind::Start {
             // A restart is square, because the clocks don't count it as an event.
-            shapes.rect(Rect::around(at, 9.0, 9.0), 1.0, ("happening", ""));
+            shapes.rect(Rect::around(at, 9.0, 9.0), 1.0, (Kind::Event { is_past: false }, ""));
         } else {
             let radius = if latest.is_some_and(|latest| latest.number == placed.number) { 7.0 } else { 4.8 };
-            shapes.circle(at, radius, ("happening", if is_past(placed.event) { "past" } else { "" }));
+            shapes.circle(at, radius, (Kind::Event { is_past: is_past(placed.event) }, ""));
         }
         taken.push(plan.dot(placed));
     }
@@ -137,20 +138,20 @@ fn lanes(
         let mut now = plan.lanes.along(start);
         for placed in own() {
             if placed.event.kind == EventKind::Start {
-                stretches.extend([(now, ""), (placed.along, "pending")]);
+                stretches.extend([(now, Lifeline::Up), (placed.along, Lifeline::Down)]);
             }
             now = placed.along;
         }
-        let ahead = if node.health == Health::Crashed { "pending" } else { "" };
-        stretches.extend([(now, ""), (plan.lanes.span.1, ahead)]);
+        let ahead = if node.health == Health::Crashed { Lifeline::Down } else { Lifeline::Up };
+        stretches.extend([(now, Lifeline::Up), (plan.lanes.span.1, ahead)]);
         plan.lanes.draw(out, start, &stretches);
         let past = own().rfind(|placed| placed.event.kind != EventKind::Start && is_past(placed.event));
         let mut from = start;
-        for (along, class) in stretches {
+        for (along, state) in stretches {
             let Some(past) = past.filter(|past| past.along > plan.lanes.along(from)) else { break };
             let to = plan.lanes.point(along.min(past.along), across);
-            if class.is_empty() {
-                out.line(from, to, ("lifeline", "past"));
+            if state == Lifeline::Up {
+                out.line(from, to, (Kind::Lifeline(Lifeline::Highlighted), ""));
             }
             from = to;
         }
@@ -201,16 +202,16 @@ fn arrow(
     }
     if plan.is_lost(message) {
         // Until the message's token has faded, the token marks the loss.
-        out.line(from, end, ("transfer", "pending"));
+        out.line(from, end, (Kind::Arrow(Arrow::Pending), ""));
         if !is_shown(message, time, events) {
             out.cross(end, 0.8);
         }
     } else if plan.receipt(message).is_none() {
-        out.line(from, end, ("transfer", "pending"));
+        out.line(from, end, (Kind::Arrow(Arrow::Pending), ""));
     } else if from.distance(to) > 16.0 {
         let way = (to - from).unit();
-        let past = if is_past { "past" } else { "" };
-        out.line(from, to - way * 12.0, ("transfer", past));
-        out.arrowhead(from, to - way * 6.5, 9.0, 3.8, ("transfer-head", past));
+        let (state, colour) = if is_past { (Arrow::Past, "past") } else { (Arrow::Plain, "") };
+        out.line(from, to - way * 12.0, (Kind::Arrow(state), ""));
+        out.arrowhead(from, to - way * 6.5, 9.0, 3.8, (Kind::Ornament("transfer-head"), colour));
     }
 }

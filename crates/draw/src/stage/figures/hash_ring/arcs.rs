@@ -4,6 +4,7 @@
 use super::Taken;
 use super::circle::Circle;
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::{KeyState, Kind};
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
@@ -66,13 +67,13 @@ pub fn draw(
     let mut faded = Shapes::default();
     for (owner, band) in bands.into_iter().enumerate().filter(|(_, band)| !band.is_empty()) {
         if ring.stored_keys.iter().any(|key| key.holder.index() == owner && is_unreachable(key)) {
-            out.path(band, ("arc unreachable", ""));
+            out.path(band, (Kind::Arc { is_unreachable: true }, ""));
         } else {
             let layer = if unavailable[owner] { &mut faded } else { &mut *out };
-            layer.path(band, ("arc", hue_of(owner.into())));
+            layer.path(band, (Kind::Arc { is_unreachable: false }, hue_of(owner.into())));
         }
     }
-    out.path(ticks, ("points", ""));
+    out.path(ticks, (Kind::RingPoints, ""));
     let mut dots: Vec<Point> = Vec::new();
     // The keys that stay recede behind those that move.
     let unmarked = if ring.stored_keys.iter().any(|key| key.is_marked) { UNMARKED * KEY } else { KEY };
@@ -88,12 +89,13 @@ pub fn draw(
         let at = (0..ROWS).map(place).find(is_clear).unwrap_or_else(|| place(0));
         dots.push(at);
         if is_unreachable(key) {
-            out.circle(at, UNREACHABLE * KEY, ("stored unreachable", ""));
+            out.circle(at, UNREACHABLE * KEY, (Kind::StoredKey(KeyState::Unreachable), ""));
             continue;
         }
-        let (radius, kind) = if key.is_marked { (KEY, "stored marked") } else { (unmarked, "stored") };
+        let (radius, state) =
+            if key.is_marked { (KEY, KeyState::Marked) } else { (unmarked, KeyState::Plain) };
         let layer = if unavailable[key.holder.index()] { &mut faded } else { &mut *out };
-        layer.circle(at, radius, (kind, hue_of(key.holder)));
+        layer.circle(at, radius, (Kind::StoredKey(state), hue_of(key.holder)));
     }
     if unavailable.contains(&true) {
         out.group(vec![("opacity", "0.25".to_owned())], faded);

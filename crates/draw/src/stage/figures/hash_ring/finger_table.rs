@@ -3,8 +3,9 @@
 use crate::stage::card::{CORNER, note};
 use crate::stage::layout::Extent;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
-use crate::stage::primitives::shape::{Align, Shapes};
+use crate::stage::primitives::shape::{Align, Shapes, Style};
 use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Finger, FingerTable, Note};
 use netsplit_text::t;
@@ -40,7 +41,7 @@ pub fn draw(out: &mut Shapes, table: &FingerTable, room: Rect) {
         if is_across { (room.width, ACROSS_HEIGHT) } else { (DOWNWARDS_WIDTH, DOWNWARDS_HEIGHT) };
     let whole = Rect::around(room.middle(), width, height);
     let sheet = Rect { height: if is_across { 3.0 } else { 8.0 } * LINE + GAP, ..whole };
-    out.rect(sheet, CORNER, ("outlined", "tone-cand"));
+    out.rect(sheet, CORNER, (Kind::FingerTable, "tone-cand"));
     let title = Font::Bold.fitted(&table.title, width - 2.0 * INSET);
     out.text(
         &title,
@@ -130,6 +131,10 @@ fn across(out: &mut Shapes, table: &FingerTable, rect: Rect) {
     }
 }
 
-fn ground(table: &FingerTable, finger: usize) -> (&'static str, &'static str) {
-    if table.chosen == Some(finger) { ("soft", "tone-cand") } else { ("blank", "") }
+fn ground(table: &FingerTable, finger: usize) -> Style<Kind> {
+    if table.chosen == Some(finger) {
+        (Kind::FollowedFinger, "tone-cand")
+    } else {
+        (Kind::Ornament("blank"), "")
+    }
 }

@@ -4,6 +4,7 @@ use super::circle::Circle;
 use super::{Member, Taken, arrow};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, path};
+use crate::stage::primitives::kind::{Kind, RingArrow};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::Font;
@@ -53,13 +54,13 @@ pub fn wanted_keys(
             plate = plate.or_else(|| taken.first_free(places.filter(is_clear)));
         }
         if let Some(plate) = plate {
-            out.path(path(&[pin, plate.middle()], false), ("curve", "tone-client"));
-            plates.rect(plate, SMALL_CORNER, ("solid", "tone-client"));
+            out.path(path(&[pin, plate.middle()], false), (Kind::WantedKeyLine, "tone-client"));
+            plates.rect(plate, SMALL_CORNER, (Kind::WantedKey, "tone-client"));
             plates.text(name, plate.middle(), Align::Middle, Font::Bold, ("reversed", ""));
         } else {
             hidden += 1;
         }
-        plates.circle(pin, PIN, ("solid", "tone-client"));
+        plates.circle(pin, PIN, (Kind::WantedKey, "tone-client"));
     }
     out.0.append(&mut plates.0);
     if hidden > 0 {
@@ -86,7 +87,7 @@ pub fn draw(
     for (number, pair) in (1_u32..).zip(ring.path.windows(2)) {
         let points = curve(pair[0], pair[1]);
         let label = t!("hop {number}", number);
-        arrow(lines, &points, "hop".to_owned());
+        arrow(lines, &points, RingArrow::Hop, 0);
         let Some(&apex) = points.get(points.len() / 2) else { continue };
         let width = Font::SmallBold.width(&label) + PADDING + GAP;
         let height = Font::SmallBold.height() + GAP;
@@ -95,13 +96,13 @@ pub fn draw(
         let inwards = (circle.middle - apex).unit();
         let place = |step: u32| Rect::around(apex + inwards * (9.0 * f64::from(step)), width, height);
         if let Some(plate) = taken.first_free((first..7).map(place)) {
-            words.rect(plate, height / 2.0, ("outlined", "tone-cand"));
+            words.rect(plate, height / 2.0, (Kind::HopLabel, "tone-cand"));
             words.text(&label, plate.middle(), Align::Middle, Font::SmallBold, ("toned", "tone-cand"));
         }
     }
     for (from, to) in ring.fingers.iter().filter(|(from, to)| !ring.path.starts_with(&[*from, *to])) {
         let points = curve(*from, *to);
-        arrow(lines, &points, "finger".to_owned());
+        arrow(lines, &points, RingArrow::Finger, 0);
         label_finger(words, &points, taken);
     }
 }
@@ -113,7 +114,7 @@ fn label_finger(out: &mut Shapes, points: &[Point], taken: &mut Taken) {
     let places =
         points[points.len() / 2..points.len() * 3 / 4].iter().map(|at| Rect::around(*at, width, height));
     if let Some(plate) = taken.first_free(places) {
-        out.rect(plate, height / 2.0, ("soft", "tone-cand"));
+        out.rect(plate, height / 2.0, (Kind::FingerLabel, "tone-cand"));
         out.text(label, plate.middle(), Align::Middle, Font::Small, ("toned", "tone-cand"));
     }
 }

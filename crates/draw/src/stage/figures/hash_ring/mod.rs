@@ -9,7 +9,8 @@ mod successors;
 use super::FigureContext;
 use crate::stage::layout::Spot;
 use crate::stage::primitives::geometry::{Point, Rect, path};
-use crate::stage::primitives::shape::{Align, Shapes, ink};
+use crate::stage::primitives::kind::{Kind, RingArrow};
+use crate::stage::primitives::shape::{Align, Shapes, ink, side_class};
 use crate::stage::primitives::text::Font;
 use circle::Circle;
 use netsplit_sim::{Frame, HashRing, Health, NodeId, Note, RingNode};
@@ -63,7 +64,7 @@ pub fn draw(out: &mut Shapes, ring: &HashRing, room: Rect, cx: FigureContext) {
     }
     let depth = if ring.stored_keys.is_empty() { 0.0 } else { arcs::KEYS_DEPTH };
     lookup::wanted_keys(&mut words, &ring.wanted_keys, depth, &circle, cx.layout, &mut taken);
-    lines.path(path(&circle.arc(0.0, 1.0), true), ("rule", ""));
+    lines.path(path(&circle.arc(0.0, 1.0), true), (Kind::Axis, ""));
     arcs::draw(&mut lines, ring, cx.picture, &|node| is_unavailable(frame, node.into()), &circle, &mut taken);
     successors::draw(&mut lines, &members, &circle, &frame.cuts);
     lookup::draw([&mut lines, &mut words], ring, &members, &circle, &mut taken);
@@ -125,8 +126,8 @@ fn caption(out: &mut Shapes, notes: &[Note], circle: &Circle, taken: &mut Taken)
     }
 }
 
-/// Draws an arrow along a polyline. `kind` is its CSS class.
-fn arrow(out: &mut Shapes, points: &[Point], kind: String) {
+/// Draws an arrow along a polyline. A successor's arrow has the colour of its `ring`.
+fn arrow(out: &mut Shapes, points: &[Point], kind: RingArrow, ring: usize) {
     const HEAD: f64 = 10.0;
     let [first, .., tip] = *points else { return };
     let shaft =
@@ -135,7 +136,16 @@ fn arrow(out: &mut Shapes, points: &[Point], kind: String) {
     let base = tip + back;
     let wing = back.turned() * 0.5;
     let mut shapes = Shapes::default();
-    shapes.path(path(&[shaft, &[base]].concat(), false), ("shaft", ""));
-    shapes.path(path(&[tip, base + wing, base - wing], true), ("head", ""));
-    out.group(vec![("class", kind)], shapes);
+    shapes.path(path(&[shaft, &[base]].concat(), false), (Kind::RingArrow(kind), ""));
+    shapes.path(path(&[tip, base + wing, base - wing], true), (Kind::Ornament("head"), ""));
+    let successor = |state: &str| format!("successor {} {state}", side_class(ring));
+    let class = match kind {
+        RingArrow::Finger => "finger".to_owned(),
+        RingArrow::Hop => "hop".to_owned(),
+        RingArrow::Successor => successor(""),
+        RingArrow::Broken => successor("broken"),
+        RingArrow::Appendage => successor("appendage"),
+        RingArrow::DeadEnd => successor("dead-end"),
+    };
+    out.group(vec![("class", class)], shapes);
 }

@@ -6,7 +6,8 @@ use super::lookup::bowed;
 use super::{Member, arrow};
 use crate::stage::layout::Spot;
 use crate::stage::primitives::geometry::Point;
-use crate::stage::primitives::shape::{Shapes, side_class};
+use crate::stage::primitives::kind::RingArrow;
+use crate::stage::primitives::shape::Shapes;
 use netsplit_sim::Cut;
 use std::f64::consts::{FRAC_PI_2, TAU};
 
@@ -53,17 +54,17 @@ pub fn draw(out: &mut Shapes, members: &[Member], circle: &Circle, cuts: &[Cut])
     for ((from, to), course) in members.iter().zip(&next).zip(courses(&next)) {
         let Some(to) = to.map(|to| &members[to]) else { continue };
         let (ring, kind) = match course {
-            _ if cuts.iter().any(|cut| cut.blocks(from.node, to.node)) => (0, "broken"),
-            Course::Ring(ring) => (ring % 4, ""),
-            Course::Appendage(ring) => (ring % 4, "appendage"),
-            Course::DeadEnd => (0, if to.is_crashed { "broken" } else { "dead-end" }),
+            _ if cuts.iter().any(|cut| cut.blocks(from.node, to.node)) => (0, RingArrow::Broken),
+            Course::Ring(ring) => (ring % 4, RingArrow::Successor),
+            Course::Appendage(ring) => (ring % 4, RingArrow::Appendage),
+            Course::DeadEnd => (0, if to.is_crashed { RingArrow::Broken } else { RingArrow::DeadEnd }),
         };
         let points = if from.node == to.node {
             own_loop(&from.spot, circle.middle)
         } else {
             clockwise(from, to, members, circle, ring)
         };
-        arrow(out, &points, format!("successor {} {kind}", side_class(ring)));
+        arrow(out, &points, kind, ring);
     }
 }
 

@@ -1,6 +1,7 @@
 //! A cut: a curve through one remark on each lane.
 
 use super::steps::{Content, Steps};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::shape::{Shapes, tone_or_grey};
 use crate::stage::route::Route;
 use netsplit_sim::NodeId;
@@ -22,7 +23,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps) {
     let mut curve = Shapes::default();
     for node in 0..steps.lanes.places.len() {
         let Some((along, across, tone)) = point(node.into()) else { continue };
-        let style = ("barrier ample", tone_or_grey(tone));
+        let style = (Kind::CutThroughRun, tone_or_grey(tone));
         let (end, beyond) = point((node + 1).into()).map_or((along, across + STUB), |next| (next.0, next.1));
         let middle = f64::midpoint(across, beyond);
         let points = [(along, across), (along, middle), (end, middle), (end, beyond)];

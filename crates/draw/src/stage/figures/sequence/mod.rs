@@ -12,6 +12,7 @@ use crate::stage::cuts::Cuts;
 use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::{Arrow, Kind, Lifeline};
 use crate::stage::primitives::measures::{GAP, PADDING, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
@@ -71,7 +72,7 @@ impl Words<'_> {
             Rect::around(near + offset, width, height).pushed_inside(self.layout.size, 1.0)
         };
         if let Some(area) = self.take(&offsets.iter().map(area).collect::<Vec<_>>()) {
-            self.shapes.rect(area, SMALL_CORNER, ("backing", ""));
+            self.shapes.rect(area, SMALL_CORNER, (Kind::Ornament("backing"), ""));
             self.shapes.text(&note.text, area.middle(), Align::Middle, Font::SmallBold, ink(note.tone, ""));
         }
     }
@@ -136,16 +137,16 @@ fn lane(out: &mut Shapes, steps: &Steps, node: NodeId, layout: &Layout) {
     let (Some(across), Some(spot)) = (steps.lanes.of(node), layout.spot(node)) else { return };
     let start = steps.lanes.point(steps.lanes.along(spot.body.corners()[2]), across);
     let mut inboxes = steps.diagram.phases.iter().filter_map(|phase| steps.inbox_of(phase));
-    let up = if inboxes.any(|inbox| inbox.node == node) { "past" } else { "" };
+    let up = if inboxes.any(|inbox| inbox.node == node) { Lifeline::Highlighted } else { Lifeline::Up };
     let change = |step: &Step| match step.content {
         Content::Crash(who) if who == node => Some((step.middle(), up)),
-        Content::Restart(who) if who == node => Some((step.middle(), "pending")),
+        Content::Restart(who) if who == node => Some((step.middle(), Lifeline::Down)),
         _ => None,
     };
     let (first, last) = steps.lanes.span;
     let mut stretches: Vec<_> = steps.all.iter().filter_map(change).filter(|(end, _)| *end > first).collect();
     let is_down = steps.moment.frame.nodes[node.index()].health == Health::Crashed;
-    stretches.push((last, if is_down { "pending" } else { up }));
+    stretches.push((last, if is_down { Lifeline::Down } else { up }));
     steps.lanes.draw(out, start, &stretches);
 }
 
@@ -164,7 +165,7 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         let corner = steps.lanes.point(start, (top - BAND_MARGIN_ABOVE).max(0.0));
         let size = steps.lanes.point(end, (bottom + BAND_MARGIN_BELOW).min(words.layout.size.1)) - corner;
         let area = Rect::new(corner.x, corner.y, size.x, size.y);
-        out.rect(area, BAND_CORNER, ("region", ""));
+        out.rect(area, BAND_CORNER, (Kind::Region { is_toned: false }, ""));
         let name = steps.phase(first).map_or(first.style.kind.id(), |phase| &phase.name);
         // On narrow bands, bold names would run into each other.
         let font = if step.span.1 - step.span.0 < NARROW_BAND { Font::Small } else { Font::SmallBold };
@@ -227,7 +228,7 @@ fn message(
         if !is_by_hand && !shows_all {
             return;
         }
-        out.line(from, end, ("transfer aside", tone_or_grey(tone)));
+        out.line(from, end, (Kind::Arrow(Arrow::Aside), tone_or_grey(tone)));
     } else if tone.is_none() && phase.is_some_and(|phase| phase.is_faint) {
         let mut faint = Shapes::default();
         arrow(&mut faint, &Route::Straight(from, end), None, has_arrived);
@@ -235,7 +236,7 @@ fn message(
     } else {
         if has_arrived && marked.is_some() && inbox.is_some_and(|inbox| inbox.ignores_marked) {
             let short = from.towards(end, 0.72);
-            out.line(from, short, ("transfer ignored", tone_or_grey(tone)));
+            out.line(from, short, (Kind::Arrow(Arrow::Ignored), tone_or_grey(tone)));
             out.cross(short, CROSS_IN_BAND);
         } else {
             let tally = words.tally.filter(|area| inbox.is_some() && area.distance_to(end) < 1.0);
@@ -288,7 +289,7 @@ fn remark(words: &mut Words, steps: &Steps, step: &Step) {
     if matches!(step.content, Content::Crash(_)) {
         words.shapes.cross(at, CROSS);
     } else {
-        words.shapes.circle(at, NOTE_RADIUS, ("solid", tone_or_grey(note.tone)));
+        words.shapes.circle(at, NOTE_RADIUS, (Kind::EventDot, tone_or_grey(note.tone)));
     }
     if steps.diagram.cut.contains(&(node, step.at)) {
         // More words would cover the cut, so only its first lane has them.

@@ -3,6 +3,7 @@
 use super::steps::{Step, Steps};
 use crate::stage::card::Tally;
 use crate::stage::primitives::geometry::{Point, Rect};
+use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::Shapes;
 use netsplit_sim::Card;
@@ -24,7 +25,7 @@ pub fn draw_tally(out: &mut Shapes, steps: &Steps, cards: &[Card]) -> Option<Rec
         steps.lanes.point(end.min(steps.lanes.span.1) - width / 2.0 - 1.0, steps.lanes.of(inbox.node)?);
     let area = Rect::around(middle, width, PLATE);
     (area.at.x >= steps.lanes.span.0).then(|| {
-        out.rect(area, PLATE / 2.0, ("blank", ""));
+        out.rect(area, PLATE / 2.0, (Kind::Ornament("blank"), ""));
         tally.draw(out, Point::new(area.at.x + GAP, middle.y), cards, false);
         area
     })
