@@ -23,7 +23,6 @@ impl From<NodeId> for CardId {
 
 /// A node, or a thing that looks like one. The stage itself shows that a node is crashed, paused or Byzantine.
 #[derive(Clone, Debug, Default, PartialEq)]
-#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Card {
     pub form: CardForm,
     pub icon: Icon,

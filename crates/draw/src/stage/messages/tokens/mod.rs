@@ -209,7 +209,7 @@ impl<'a> Placer<'a> {
             PayloadContent::Cells(carried) if !carried.is_empty() => self.cargo(wanted, mark, carried),
             PayloadContent::VectorClock(entries) => _ = self.clock(wanted, entries),
             _ if wanted.is_minor() && !wanted.is_chosen && !self.keeps(wanted, false) => {
-                self.aside(wanted, mark)
+                self.aside(wanted, mark);
             }
             _ => {
                 let has_turn = self.has_copys_turn(wanted);
