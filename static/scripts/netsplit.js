@@ -575,7 +575,7 @@ class NetsplitLab extends HTMLElement {
     const height = this.getAttribute("height") ?? String(usual);
     const length = /^\d+(\.\d+)?$/.test(height) ? `${height}px` : height;
     const fits = CSS.supports("height", length);
-    const onPhone = this.hasAttribute("height") ? "" : `@media (max-width: 600px) { :host { height: ${narrow}px; } }`;
+    const onPhone = this.hasAttribute("height") ? "" : `@media (max-width: 480px) { :host { height: ${narrow}px; } }`;
     const rules = `:host { height: ${fits ? length : `${usual}px`}; } ${onPhone}`;
     // This runs whenever the lab scrolls into view, and a new sheet would restyle all of it.
     if (rules !== this.#sizeRules) this.#size.replaceSync(rules);

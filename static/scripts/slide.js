@@ -20,24 +20,24 @@ const FORWARD = { PageDown: true, ArrowRight: true, ArrowDown: true, " ": true, 
 const PRESSES_MAX = 1_000;
 const REVEAL_SLIDE = ".reveal :is(.slides section, .slide-background)";
 
-// Presenter mode's type (lab.css, lesson.css), fitted into an embed. A deck scales its slides, so no size depends on the window's.
+// Presenter mode's type (presenter.css, lesson.css), fitted into an embed. A deck scales its slides, so no size depends on the window's.
 const STYLES = new CSSStyleSheet();
 STYLES.replaceSync(`
-  .lab.embed.presenting { --status-text: 21px; --transport: 52px; --bar: 52px; }
+  .lab.embed.presenting { --status-text: var(--text-xl); --transport: 52px; --bar: 52px; }
   .lab.embed.presenting:not(.without-status) { --status: 52px; }
   .lab.embed.presenting:not(.teaching, .without-sentence) { --bar: 58px; }
   .lab.embed.presenting.narrow:not(.teaching, .without-sentence) { --bar: 96px; }
   .lab.embed.presenting .status-place { --status: inherit; }
-  .lab.embed.presenting .embed-bar :is(.latest, .latest .ask) { font-size: 22px; }
+  .lab.embed.presenting .embed-bar :is(.latest, .latest .ask) { font-size: var(--text-xl); }
   .lab.embed.presenting { --hint-room: 24px; }
-  .lab.embed.presenting .kill-hint { font-size: 20px; line-height: 24px; }
+  .lab.embed.presenting .kill-hint { font-size: var(--text-xl); line-height: 24px; }
   .lab.embed.presenting .embed-bar > a { display: none; }
-  .lab.embed.presenting .lesson { --text: 24px; }
-  .lab.embed.presenting.summing-up .lesson { --text: 21px; }
+  .lab.embed.presenting .lesson { --text: var(--text-2xl); }
+  .lab.embed.presenting.summing-up .lesson { --text: var(--text-xl); }
   .lab.embed.presenting.summing-up .embed-foot { display: none; }
   /* A long text stands beside the stage, so that it doesn't squeeze the picture. The class "narrow" measures only the stage. */
   .lab.embed.presenting.teaching { container: slide / inline-size; }
-  @container slide (min-width: 800px) {
+  @container slide (min-width: 721px) {
     .lab:not(.summing-up, .caption-above) .embedded { display: grid; grid-template: "lesson picture" minmax(0, 1fr) "lesson foot" auto / 38% 62%; }
     .lab.embed.scaled .embedded { grid-template-columns: 32% 68%; }
     .embed-picture { grid-area: picture; }
@@ -48,12 +48,12 @@ STYLES.replaceSync(`
     .lab.embed:not(.caption-above) .poll-switch { flex: 1 0 100%; }
     .lab.embed.caption-above .embedded { display: grid; grid-template: "lesson lesson" fit-content(45%) "picture picture" minmax(0, 1fr) "foot buttons" auto / minmax(0, 1fr) auto; }
     .lab.embed.caption-above :is(.lesson-place, .lesson) { display: contents; }
-    .caption-above .lesson-text { grid-area: lesson; gap: 0.2em; min-height: calc(1.25em + 12px); }
+    .caption-above .lesson-text { grid-area: lesson; gap: 0.25em; min-height: calc(1.25em + 12px); }
     .caption-above .lesson-foot { grid-area: buttons; flex-wrap: nowrap; border-top: 1px solid var(--line); background: var(--panel); }
   }
-  .lab.embed.presenting :is(.lesson-text, .lesson-foot) { padding-inline: 18px; }
-  .lab.embed.presenting .lesson-foot { padding-block: 6px 10px; }
-  .lab.embed.presenting .lesson-foot .btn { padding-inline: 12px; }
+  .lab.embed.presenting :is(.lesson-text, .lesson-foot) { padding-inline: var(--space-5); }
+  .lab.embed.presenting .lesson-foot { padding-block: var(--space-2) var(--space-3); }
+  .lab.embed.presenting .lesson-foot .btn { padding-inline: var(--space-4); }
 `);
 
 /**

@@ -37,10 +37,12 @@ function watchForFirstNode(figures) {
 async function assertWithin(limit, page) {
   await eventually("a node appears", () => page.evaluate(() => globalThis.firstNodeAt));
   await page.waitForLoadState("networkidle");
-  const files = await page.evaluate((figures) =>
-    [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
-      .filter(({ name, startTime }) => startTime < globalThis.firstNodeAt || name.match(figures))
-      .map(({ name, encodedBodySize }) => [name, encodedBodySize / 1024]), FIGURES
+  const files = await page.evaluate(
+    (figures) =>
+      [...performance.getEntriesByType("navigation"), ...performance.getEntriesByType("resource")]
+        .filter(({ name, startTime }) => startTime < globalThis.firstNodeAt || name.match(figures))
+        .map(({ name, encodedBodySize }) => [name, encodedBodySize / 1024]),
+    FIGURES,
   );
   const sizes = [...new Map(files)];
   const total = sizes.reduce((sum, [, size]) => sum + size, 0);

@@ -277,7 +277,7 @@ impl LoadedLabPanels {
             failure_branch_name(&found.failure)
         };
         // On a phone's cards, vector clocks take the place of the state that the replay is about.
-        playback.shows_vector_clocks &= !platform::media("(max-width: 600px)");
+        playback.shows_vector_clocks &= !platform::media("(max-width: 480px)");
         let played = find_lab(&scenario.lab)
             .and_then(|lab| playback.play_scenario_as_new_branch(lab, &scenario, name, from));
         if let Err(why) = played {

@@ -10,7 +10,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The media query for small screens, where figures are laid out at a width of [`NARROW`] pixels.
-pub const PHONE: &str = "(max-width: 640px)";
+pub const PHONE: &str = "(max-width: 720px)";
 
 /// Returns the exercise's figures and marks, updated with the answers given so far.
 pub fn figures_with_work(attempt: &Attempt, draft: &Draft) -> (Vec<ExerciseFigure>, Marks) {
