@@ -18,8 +18,6 @@ use yew::prelude::*;
 pub struct ActionsProps {
     player: PlayerHandle,
     tool: Tool,
-    /// Whether the reader picked the tool up and has used it, so that its hint has made way for the story.
-    is_tool_used: bool,
     selection: Option<Selection>,
     offers_resizing: bool,
     dispatch: Callback<Msg>,
@@ -30,7 +28,6 @@ impl ActionsProps {
         ActionsProps {
             player: playback.player_at_last_panel_refresh(side).clone(),
             tool: playback.tool,
-            is_tool_used: playback.tool != playback.default_tool && playback.tool_to_explain().is_none(),
             selection: playback.stage_selection(),
             offers_resizing: false,
             dispatch: dispatch.clone(),
@@ -71,7 +68,6 @@ pub fn actions_view(props: &ActionsProps) -> Html {
     // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
     let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));
-    let is_still_killing = is_killing && props.is_tool_used;
     let dispatch = props.dispatch.clone();
     let give_work = props.dispatch.reform(move |msg: Msg| {
         if node.is_some() {
@@ -85,9 +81,6 @@ pub fn actions_view(props: &ActionsProps) -> Html {
                 title={t!("Kill the selected node, or the next node that you click")}>
                 { icon(icons::KILL) }{ t!("Kill") }
             </button>
-            if is_still_killing {
-                <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span>
-            }
             <button class="btn danger" aria-label={t!("Split the network")} aria-haspopup="dialog" onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>

@@ -7,7 +7,7 @@ use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use crate::page::widgets::menu::Menu;
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::{clock, fixed, number, shown};
-use netsplit_engine::controls::{Msg, Playback, PlayerHandle, describe_pruned_history};
+use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Tool, describe_pruned_history};
 use netsplit_engine::player::queries::TimeAxis;
 use netsplit_engine::player::{Player, SpeedMode, StepSize};
 use netsplit_sim::{LogicalClockDisplay, When, format_decimal};
@@ -44,12 +44,17 @@ pub fn playback_controls_view(playback: &Playback, dispatch: &Callback<Msg>) -> 
             <button class="round step" aria-label={t!("Step forward")} title={t!("Step forward (Alt: one event)")} onclick={forward}>{ icon(icons::FORWARD) }</button>
             { button(t!("Next milestone"), "wide", icons::NEXT, Msg::Forward(StepSize::Milestone)) }
             <output class={class!("clock mono", is_hurrying.then_some("hurrying"))} aria-label={t!("Simulated time")}>{ clock(time) }</output>
-            { scrubber(runs, time, dispatch) }
+            { scrubber(runs, time, is_still_killing(playback), dispatch) }
             { branches(&player, dispatch) }
             <Menu class="speed" name={t!("Speed")} label={Html::from(t!("Speed"))}>{ speed_control_view(&player, dispatch) }</Menu>
             <button class="btn clocks" aria-pressed={has_vectors.to_string()} onclick={dispatch.reform(|_| Msg::ToggleVectorClocks)}>{ t!("Vector clocks") }</button>
         </div>
     }
+}
+
+/// Whether the reader has picked up *Kill* and used it, so that its hint has made way for the story.
+fn is_still_killing(playback: &Playback) -> bool {
+    playback.tool == Tool::Kill && playback.default_tool != Tool::Kill && playback.tool_to_explain().is_none()
 }
 
 pub fn play_button_view(is_playing: bool, dispatch: &Callback<Msg>) -> Html {
@@ -76,8 +81,8 @@ fn scale(player: &Player, edge: u64) -> u64 {
     scale
 }
 
-/// Renders the scrubber with its colours and marks.
-fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html {
+/// Renders the scrubber with its colours and marks. A passing reminder covers less here than anywhere else.
+fn scrubber(runs: &[PlayerHandle], time: f64, is_still_killing: bool, dispatch: &Callback<Msg>) -> Html {
     let edge = runs.iter().map(|run| run.get().timeline.recording_end().at).max().unwrap_or_default();
     let player = runs[0].get();
     let span = scale(&player, edge);
@@ -122,6 +127,7 @@ fn scrubber(runs: &[PlayerHandle], time: f64, dispatch: &Callback<Msg>) -> Html 
             { memo_view_by_version((version, scale), marks) }
             <TimeSlider scale={scale / 1_000} ms={position / 1_000.0} {seek} {step}
                 spoken={t!("{time} ms of {end} ms", time = fixed(time / 1_000.0, 0), end)} />
+            if is_still_killing { <span class="armed">{ t!("Kill is still on. Press it again to stop.") }</span> }
         </div>
     }
 }

@@ -264,7 +264,7 @@ impl Tour {
     }
 }
 
-/// Returns the first sentence of a text, which is all that a small screen has room for.
+/// Returns the first sentence of a text, which the *Start* panel shows as a heading.
 pub fn first_sentence(text: &str) -> &str {
     text.find(". ").map_or(text, |stop| &text[..=stop])
 }

@@ -76,7 +76,7 @@ pub struct LayoutSlots {
     pub title: Html,
     /// A line directly above the stage.
     pub above: Html,
-    /// Takes the place of the sentence on a small screen.
+    /// The next invitation, which stands beside the sentence on a small screen.
     pub start_line: Html,
     pub diagram: Html,
     pub diagram_button: Html,

@@ -7,14 +7,14 @@ use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
 use crate::page::run::diagram::{DiagramProps, drawer_button_view, drawer_view};
 use crate::page::run::incident::{Place, incident_button, incident_view};
-use crate::page::run::panels::{self, TabbedPanels};
+use crate::page::run::panels::{self, TabbedPanels, sheet_head_view};
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
 use crate::page::run::search::search_card_view;
 use crate::page::run::survival::{SurvivalProps, survival_view};
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
-use netsplit_engine::controls::{LessonAction, Msg, Playback, PlayerHandle, Tab};
+use netsplit_engine::controls::{Dialog, LessonAction, Msg, Playback, PlayerHandle, Tab};
 use netsplit_engine::player::{Player, Side};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
@@ -28,6 +28,10 @@ impl LoadedLabPanels {
         let title = title_row::TitleRow::new(player, topic, lesson, self.example_opener(), &self.dispatch);
         let is_open = self.is_diagram_open;
         let toggle_diagram = self.happens.reform(move |_| Event::Diagram { is_open: !is_open });
+        let diagram_head = is_open.then(|| {
+            let close = self.happens.reform(|()| Event::Diagram { is_open: false });
+            sheet_head_view(t!("Diagram"), t!("Close the diagram"), &close)
+        });
         let above = match (&self.visit, lesson) {
             (Some(visit), _) => html! { <div class="to-exercise">{ back_to_exercise(visit) }</div> },
             (None, None) => self.by_settings(playback, rule_off::line),
@@ -40,7 +44,7 @@ impl LoadedLabPanels {
             header: self.header(playback, lesson),
             title: memo_view(title, title_row::title_row_view),
             above: html! { <>{ above }{ example.at_stage }</> },
-            diagram: drawer_view(diagram),
+            diagram: html! { <>{ diagram_head }{ drawer_view(diagram) }</> },
             diagram_button: drawer_button_view(is_open, toggle_diagram),
             panels: html! { <>{ example.panel }{ self.tabs(playback, lesson.is_some(), start) }</> },
             blackout: self.shown.blackout_view(),
@@ -136,7 +140,7 @@ impl LoadedLabPanels {
         let dispatch = self.dispatch.clone();
         let table =
             survival_view(SurvivalProps { player: player.clone(), memory, spare_sites: None, dispatch });
-        // On a phone, the open panel hides the usual button.
+        // On a phone, the usual button is in a menu.
         let set_up = self.example_opener().map(|open| example::set_up_button("btn small", &open));
         html! { <><div class="narrow-only survival-set-up">{ set_up }</div><div>{ table }</div></> }
     }
@@ -179,17 +183,34 @@ impl LoadedLabPanels {
         let body = if has_table && self.is_table_open { self.table_view(&player) } else { rest };
         let break_it = html! { <>{ table_button }{ body }</> };
         let to_incident = incident_button(&player.get(), &self.dispatch);
-        let is_diagram_open = self.is_diagram_open && !self.are_panels_open;
+        let more = self.more_entries(&player, has_table);
         html! {
             <>
                 <h2 class="unseen">{ t!("Panels") }</h2>
                 <TabbedPanels {player} selection={playback.selection} {tab} {default_tab} {own_panel} {is_lesson} is_open={self.are_panels_open}
                     has_answer={playback.open_question().is_some()} dispatch={self.dispatch.clone()} close={self.close_panels.clone()}
-                    {start} {break_it} settings={self.by_settings(playback, settings::settings_view)} />
+                    {start} {break_it} {more} settings={self.by_settings(playback, settings::settings_view)} />
                 { to_incident }
-                <button class="diagram-tab" aria-expanded={is_diagram_open.to_string()}
-                    onclick={self.happens.reform(move |_| Event::Diagram { is_open: !is_diagram_open })}>{ t!("Diagram") }</button>
             </>
         }
+    }
+
+    /// Renders what a small screen's *More* menu has apart from the panels, so that each is two taps away.
+    fn more_entries(&self, player: &PlayerHandle, has_table: bool) -> Html {
+        let has_experiments = !player.get().lab().about.experiments.is_empty();
+        let from = (has_table, has_experiments, self.dispatch.clone(), self.happens.clone());
+        memo_view(from, |(has_table, has_experiments, dispatch, happens)| {
+            let entry = |label: &'static str, msg: Msg| {
+                html! { <button type="button" onclick={dispatch.reform(move |_| msg.clone())}>{ label }</button> }
+            };
+            html! {
+                <div class="menu-group">
+                    <button type="button" onclick={happens.reform(|_| Event::Diagram { is_open: true })}>{ t!("Diagram") }</button>
+                    if *has_table { { entry(t!("What can it survive?"), Msg::SurvivalTable { is_open: true }) } }
+                    { entry(t!("Compare…"), Msg::Dialog(Some(Dialog::Compare))) }
+                    if *has_experiments { { entry(t!("Run experiments"), Msg::Dialog(Some(Dialog::Experiments))) } }
+                </div>
+            }
+        })
     }
 }

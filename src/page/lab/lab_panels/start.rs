@@ -26,8 +26,8 @@ pub enum Action {
 
 pub struct StartPanel {
     pub tour: Tour,
-    /// Whether the line has made way for the story's sentence, whose place it takes.
-    is_line_hidden: bool,
+    /// Whether the reader has gone on since the last invitation, so that its outcome makes way for the sentence.
+    has_moved_on: bool,
     happens: Callback<Event>,
     dispatch: Callback<Msg>,
 }
@@ -49,11 +49,11 @@ impl StartPanel {
     /// Returns `None` if the lab has no `start.md`.
     pub fn new(lab: &'static Lab, happens: &Callback<Event>, dispatch: &Callback<Msg>) -> Option<Self> {
         let tour = Tour::new(lab, starts::of(lab.about.id)?)?;
-        Some(StartPanel { tour, is_line_hidden: false, happens: happens.clone(), dispatch: dispatch.clone() })
+        Some(StartPanel { tour, has_moved_on: false, happens: happens.clone(), dispatch: dispatch.clone() })
     }
 
     pub fn act(&mut self, action: Action, playback: &mut Playback) {
-        self.is_line_hidden = false;
+        self.has_moved_on = false;
         playback.close_question();
         match action {
             // An invitation always plays the same run, so only its author can meet a failure.
@@ -70,21 +70,19 @@ impl StartPanel {
         playback.refresh_after_change();
     }
 
-    /// Somebody who steps through the run, or goes on after the last invitation, wants the story's sentence.
+    /// Somebody who steps or acts after an invitation wants the story's sentence.
     pub fn note_msg(&mut self, msg: &Msg, player: &Player) {
-        self.is_line_hidden |= match msg {
-            Msg::Forward(_) | Msg::Back(_) => true,
-            Msg::Act(_) => self.tour.position(player) == Position::After(self.tour.start.invitations.len()),
-            _ => false,
-        };
+        self.has_moved_on |= matches!(msg, Msg::Forward(_) | Msg::Back(_) | Msg::Act(_))
+            && matches!(self.tour.position(player), Position::After(1..));
     }
 
     /// Renders the panel and the line.
     pub fn views(&self, player: &Player) -> (Html, Html) {
         let content = self.content(player);
-        let has_line = !self.is_line_hidden && content.position != Position::Elsewhere;
-        let line = if has_line { memo_view(content.clone(), line_view) } else { Html::default() };
-        (memo_view(content, panel_view), line)
+        let has_line = content.position != Position::Elsewhere;
+        let is_resting = !self.has_moved_on && !player.pace.is_playing();
+        let line = has_line.then(|| memo_view((content.clone(), is_resting), line_view));
+        (memo_view(content, panel_view), line.unwrap_or_default())
     }
 
     fn content(&self, player: &Player) -> Content {
@@ -144,16 +142,16 @@ fn button_view(content: &Content) -> Html {
     }
 }
 
-fn line_view(content: &Content) -> Html {
-    // This is only a short cut to the tab below, so the keyboard doesn't need it.
-    let open_panel = content.dispatch.reform(|_: MouseEvent| Msg::Tab(Tab::Start));
+/// The line stands around the story's sentence. While the run rests after an invitation, the outcome takes the
+/// sentence's place.
+fn line_view((content, is_resting): &(Content, bool)) -> Html {
+    let is_outcome = matches!(content.position, Position::After(1..));
+    let shows_outcome = is_outcome && *is_resting;
     html! {
-        <section class="start-line" aria-label={t!(tab: "Start")}>
-            <p aria-live="polite" onclick={open_panel}>
-                { content.heading.clone() }
-                if !content.text.is_empty() {
-                    { " " }<span class="start-more" aria-hidden="true">{ t!("Read more") }</span>
-                }
+        <section class="start-line" aria-label={t!(tab: "Start")} data-outcome={shows_outcome.then_some("")}>
+            <p aria-live="polite">
+                if shows_outcome || !is_outcome { <b>{ content.heading.clone() }</b> }
+                if shows_outcome { { " " }{ content.text.clone() } }
             </p>
             { button_view(content) }
         </section>

@@ -2,7 +2,7 @@
 
 use super::example::set_up_button;
 use crate::page::example::Purpose;
-use crate::page::header::topic_bar::{TopicPage, topic_bar_view};
+use crate::page::header::topic_bar::{TopicPage, study_links, topic_bar_view};
 use crate::page::lesson::{ActiveLesson, LessonLink};
 use crate::page::plugins;
 use crate::page::run::incident::incident_button;
@@ -94,7 +94,18 @@ pub fn title_row_view(row: &TitleRow) -> Html {
     let player = row.player.get();
     let about = player.lab().about;
     let (title, has_tools) = row.lesson.clone().unwrap_or_else(|| (tr(about.title).to_owned(), true));
-    let scenarios = (has_tools && !about.scenes.is_empty()).then(|| scenario_menu(&player, &row.dispatch));
+    let incident = incident_button(&player, &row.dispatch).filter(|_| has_tools);
+    let from_header = row.topic.as_ref().map(|topic| {
+        html! {
+            <div class="menu-group narrow-only">
+                { study_links(about.id, topic.page) }
+                { row.open_editor.as_ref().map(|open| set_up_button("", open)) }
+                { incident.clone() }
+            </div>
+        }
+    });
+    let has_scenarios = has_tools && !about.scenes.is_empty();
+    let scenarios = has_scenarios.then(|| scenario_menu(&player, from_header, &row.dispatch));
     let lessons = row.topic.as_deref().and_then(Topic::lesson_menu);
     html! {
         <>
@@ -104,8 +115,7 @@ pub fn title_row_view(row: &TitleRow) -> Html {
                 { plugins::PROGRAMS.get().and_then(|programs| programs.title_controls.get()).map(|view| view(row.player.clone())) }
                 { lessons }
                 { scenarios }
-                { incident_button(&player, &row.dispatch).filter(|_| has_tools) }
-                if let Some(open) = &row.open_editor { <span class="narrow-only">{ set_up_button("btn small", open) }</span> }
+                { incident }
             </div>
         </>
     }
@@ -117,7 +127,8 @@ fn is_own(player: &Player) -> bool {
     branch.is_readers_own() || branch.setup.scene.is_none() && player.world().is_state_given()
 }
 
-fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
+/// On a small screen this is the title's menu, and begins with `from_header`, for which the header has no room.
+fn scenario_menu(player: &Player, from_header: Option<Html>, dispatch: &Callback<Msg>) -> Html {
     let setup @ Setup { lab, scene, goal, .. } = &player.current_branch().setup;
     // Acting is the point of a challenge, but it makes a scene's title and description untrue.
     let is_own = goal.is_none() && is_own(player);
@@ -154,6 +165,7 @@ fn scenario_menu(player: &Player, dispatch: &Callback<Msg>) -> Html {
     };
     html! {
         <Menu class="scenarios" name={t!("Scenarios")} label={html! { <><span>{ name }</span>{ icon(icons::DOWN) }</> }}>
+            { from_header }
             <ul>
                 if lab.about.opening.scene.is_none() {
                     { entry(t!("Free play"), tr(lab.about.about).to_owned(), current.is_none() && !is_own, Msg::Opening) }

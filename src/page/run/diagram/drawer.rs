@@ -31,7 +31,7 @@ fn Grip() -> Html {
         let drawer = grip.parent_element().filter(|_| grip.has_pointer_capture(event.pointer_id()));
         let Some(drawer) = drawer else { return };
         let height = drawer.get_bounding_client_rect().bottom() - f64::from(event.client_y());
-        // `static/styles/lab.css` keeps the height within limits.
+        // `static/styles/lab/drawer.css` keeps the height within limits.
         let style = drawer.unchecked_ref::<HtmlElement>().style();
         let _ = style.set_property("--pulled", &format!("{}px", px(height)));
     });

@@ -6,6 +6,7 @@ use super::{AlgorithmProps, ClientOperationsPanel, PanelProps, StoryPanel, algor
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::lazy_view::lazy_view;
 use crate::page::widgets::memo::keyed_memo_view;
+use crate::page::widgets::menu::Menu;
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::class::class;
@@ -40,6 +41,8 @@ pub struct PanelsProps {
     pub start: Option<Html>,
     pub break_it: Html,
     pub settings: Html,
+    /// The entries that follow the panels in a small screen's *More* menu.
+    pub more: Html,
 }
 
 /// The main tabs. The lab's further panels are listed inside *Inspect*.
@@ -114,7 +117,8 @@ impl TabList<'_> {
             html! {
                 <button {key} type="button" role="tab" aria-controls={panel.clone()} aria-selected={is_selected.to_string()}
                     tabindex={if is_selected { "0" } else { "-1" }} title={(tab == Tab::Settings).then(|| tr(title))} onclick={open.reform(move |_| tab)}>
-                    if tab == Tab::Settings { { icon(icons::CONTROLS) }<span class="unseen">{ tr(title) }</span> } else { { translated(tab, title) } }
+                    if tab == Tab::Settings { { icon(icons::CONTROLS) } }
+                    <span class="tab-name">{ translated(tab, title) }</span>
                     <span class={class!((flagged == Some(tab)).then_some("alarm"))} aria-hidden="true"></span>
                 </button>
             }
@@ -126,7 +130,7 @@ impl TabList<'_> {
 #[component]
 pub fn TabbedPanels(props: &PanelsProps) -> Html {
     let id = use_memo((), |()| own_id());
-    let lists = [use_node_ref(), use_node_ref()];
+    let lists = [use_node_ref(), use_node_ref(), use_node_ref()];
     let player = props.player.get();
     let panels = player.world().panels();
     let clients = player.world().commands().iter().any(|command| command.issuer != CommandIssuer::User);
@@ -159,23 +163,31 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
         player.world().verdicts().iter().any(|verdict| verdict.standing == PropertyStatus::Violated);
     let flagged = violated.then_some(Tab::BreakIt);
     let panel = &*id;
-    let [list, inner] = lists;
+    let [list, inner, listed] = lists;
     let tabs = TABS.into_iter().filter(|(tab, _)| match tab {
         Tab::Start => props.start.is_some(),
         Tab::Algorithm => player.lab().capabilities.has_pseudocode,
         _ => true,
     });
-    let main = TabList { tabs: tabs.collect(), selected, flagged, panel, list };
     let further = all.iter().copied().skip(TABS.len());
+    let every = tabs.clone().chain(further.clone()).collect();
+    let every = TabList { tabs: every, selected: shown, flagged, panel, list: listed };
+    let main = TabList { tabs: tabs.collect(), selected, flagged, panel, list };
     let tabs = std::iter::once((Tab::Inspect, msg!("Details"))).chain(further).collect();
     let further = TabList { tabs, selected: shown, flagged: None, panel, list: inner };
+    let open = props.dispatch.reform(Msg::Tab);
+    let more = html! { <>{ t!("More") }<span class={class!(violated.then_some("alarm"))} aria-hidden="true"></span></> };
     html! {
         <div class="panels">
             { main.view("tabs", t!("Panels"), &open_main) }
+            <Menu class="panel-menu narrow-only" name={t!("More")} label={more}>
+                { every.view("menu-group", t!("Panels"), &open) }
+                { props.more.clone() }
+            </Menu>
             <div class="panel-body">
-                <button type="button" class="close-sheet" aria-label={t!("Close panels")} onclick={props.close.reform(drop)}>{ icon(icons::DOWN) }</button>
+                { sheet_head_view(translated(shown, title), t!("Close panels"), &props.close) }
                 if selected == Tab::Inspect && all.len() > TABS.len() {
-                    { further.view("subtabs", t!("What to inspect"), &props.dispatch.reform(Msg::Tab)) }
+                    { further.view("subtabs", t!("What to inspect"), &open) }
                 }
                 <div class="panel-place">
                     <div key={place} class="panel" role="tabpanel" id={panel.clone()} tabindex="0" aria-label={translated(shown, title)}>
@@ -183,6 +195,16 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
                     </div>
                 </div>
             </div>
+        </div>
+    }
+}
+
+/// Renders the name of what a small screen's sheet shows, and the button that closes the sheet.
+pub fn sheet_head_view(title: &'static str, close_label: &'static str, close: &Callback<()>) -> Html {
+    html! {
+        <div class="sheet-head">
+            <b aria-hidden="true">{ title }</b>
+            <button type="button" class="btn ghost" aria-label={close_label} onclick={close.reform(drop)}>{ icon(icons::DOWN) }</button>
         </div>
     }
 }
