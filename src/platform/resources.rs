@@ -8,8 +8,8 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Element;
 
-/// The styles of the panels, the dialogs and the diagram. static/scripts/save/folder.js lists them too.
-const PANEL_STYLES: [&str; 3] = ["panels.css", "dialogs.css", "diagram.css"];
+/// The styles of the panels, the dialogs and the diagram. static/scripts/save/folder.js names the file too.
+const PANEL_STYLES: &str = "panels.css";
 
 thread_local! {
     static HAS_PANEL_STYLES: Cell<bool> = const { Cell::new(false) };
@@ -56,15 +56,13 @@ pub fn load_style_sheet(path: &str) -> impl Future<Output = Option<()>> + use<> 
 
 /// Adds the styles that a lab needs only after its first frame. Resolves to `None` if loading fails.
 pub fn load_panel_styles() -> impl Future<Output = Option<()>> {
-    let missing = if has_panel_styles() { &[][..] } else { &PANEL_STYLES[..] };
-    let sheets: Vec<_> = missing.iter().map(|path| add_style_sheet(path)).collect();
+    let sheet = (!has_panel_styles()).then(|| add_style_sheet(PANEL_STYLES));
     async move {
-        let mut are_loaded = true;
-        // Each sheet that fails has to be awaited, or it wouldn't be retried.
-        for sheet in sheets {
-            are_loaded &= sheet.await.is_some();
+        if let Some(sheet) = sheet {
+            sheet.await?;
         }
-        are_loaded.then(|| HAS_PANEL_STYLES.set(true))
+        HAS_PANEL_STYLES.set(true);
+        Some(())
     }
 }
 

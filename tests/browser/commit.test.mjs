@@ -1,6 +1,6 @@
 import { field } from "./support/example.mjs";
 import { assert, pageTest } from "./support/lib.mjs";
-import { breakIt, button, dialog, eventually, noDialog, seek, seekUntil, state, tab } from "./support/lab.mjs";
+import { breakIt, button, dialog, eventually, noDialog, seek, seekUntil, setUp, state, tab } from "./support/lab.mjs";
 
 const words = (page, node) => page.locator(`.seat:has([data-node="${node}"]) .contents text`).allTextContents();
 const money = async (page, node) => (await words(page, node)).filter((text) => text.includes("€"));
@@ -49,7 +49,7 @@ pageTest("a transfer requested from the toolbar commits, and the client gets a r
 });
 
 pageTest("a blank example's form takes the participants' own names", { route: "#/two-phase-commit", still: true }, async ({ page }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   await field(page, "p1: Name").fill("Flight");
   await field(page, "p2: Name").fill("Grand Hotel");

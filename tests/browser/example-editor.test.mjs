@@ -1,10 +1,10 @@
 // Tests the editor in which people make their own example.
 import { THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
 import { addStep, field, steps } from "./support/example.mjs";
-import { button, eventually, go, node, seek, state } from "./support/lab.mjs";
+import { button, eventually, go, node, seek, setUp, state } from "./support/lab.mjs";
 
 pageTest("a lecturer sets up three logs, asks what can happen, and adds steps that survive a reload", { route: "#/raft" }, async ({ page, url }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   const servers = page.getByRole("region", { name: "Set up" }).getByRole("spinbutton").first();
   await servers.fill("99");
@@ -44,14 +44,14 @@ pageTest("a lecturer sets up three logs, asks what can happen, and adds steps th
   await field(page, "Text of the example").fill(text.replace("given n3", "given n9"));
   await page.getByRole("button", { name: /^Line \d+: .*n9/ }).waitFor();
   await go(page, url("#/raft"));
-  await button(page, "Set up").click();
+  await setUp(page);
   await page.getByRole("link", { name: /^Continue/ }).click();
   assert.match(await field(page, "Text of the example").inputValue(), /given n9/);
 });
 
 for (const lab of THOROUGH ? ["crdt", "multi-paxos", "isr", "clock-sync"] : ["crdt"])
   pageTest(`the headings of Set up stay in their columns in ${lab}`, { route: `#/${lab}` }, async ({ page }) => {
-    await button(page, "Set up").click();
+    await setUp(page);
     const headings = page.locator(".node-headings > *");
     for (const width of [1440, 1024]) {
       await page.setViewportSize({ width, height: 900 });

@@ -1,9 +1,9 @@
 // Tests the examples that start from a blank diagram or from an exercise.
 import { assert, pageTest, ready } from "./support/lib.mjs";
-import { button, eventually, node } from "./support/lab.mjs";
+import { button, eventually, node, setUp } from "./support/lab.mjs";
 
 pageTest("a lecturer draws two messages that cross, and plays them as an example", { route: "#/clocks" }, async ({ page }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   await button(page, "Done").click();
   await node(page, "A").dragTo(node(page, "B"));
@@ -24,7 +24,7 @@ pageTest("a lecturer draws two messages that cross, and plays them as an example
 });
 
 pageTest("in Set up, a drag between time lines sends a message, whose event can be named", { route: "#/clocks" }, async ({ page }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   // Hovering waits until the cards have stopped moving.
   await node(page, "B").hover();
@@ -48,7 +48,7 @@ pageTest(
       .getByRole("list", { name: "Steps" })
       .getByText(/^Answer: /)
       .waitFor();
-    await button(page, "Set up").click();
+    await setUp(page);
     assert.match(await page.getByRole("textbox", { name: "n1: Log" }).inputValue(), /^1/);
 
     await page.goto(url("#/practice?kinds=elections:1&seed=1"));

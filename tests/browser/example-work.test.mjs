@@ -1,7 +1,7 @@
 // Tests that sharing, undoing, reloading and starting other examples lose none of an author's work.
 import { THOROUGH, assert, axe, open, pageTest } from "./support/lib.mjs";
 import { addStep, field, steps } from "./support/example.mjs";
-import { alert, button, dialog, eventually, fromMenu, go, noDialog, seek, select, stage, status } from "./support/lab.mjs";
+import { alert, button, dialog, eventually, fromMenu, go, noDialog, seek, select, setUp, stage, status } from "./support/lab.mjs";
 
 const LAB = "#/raft?seed=7&servers=3&clients=0&at=0";
 const kept = (page) => page.getByRole("list", { name: "Your examples" }).getByRole("listitem");
@@ -19,7 +19,7 @@ async function begin(page, caption) {
 }
 
 async function startFromBlank(page) {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
 }
 
@@ -33,7 +33,7 @@ pageTest("after a correction in Set up, the author goes on from the last step, a
   await seek(page, 100);
   await kill(page, "n1");
   await addStep(page, "One is down.");
-  await button(page, "Set up").click();
+  await setUp(page);
   await field(page, "n3: Name").fill("Oslo");
   await status(page, "n1", "up");
   await button(page, "Done").click();
@@ -47,7 +47,7 @@ pageTest("after a correction in Set up, the author goes on from the last step, a
 });
 
 pageTest("every Undo takes back actions, steps and the set-up in order, and the undone text is kept", { route: LAB, still: true }, async ({ page }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await field(page, "n3: Name").fill("Oslo");
   await button(page, "Done").click();
   await addStep(page, "All are up.");
@@ -133,7 +133,7 @@ pageTest("a half-made question survives leaving the page, and Undo asks before i
 pageTest("a value that Set up refuses stays in its field until it is corrected or undone", { route: LAB, still: true }, async ({ page }) => {
   const term = field(page, "n1: Current term");
   const assertKept = async () => assert.deepEqual([await term.inputValue(), await term.getAttribute("aria-invalid")], ["three", "true"]);
-  await button(page, "Set up").click();
+  await setUp(page);
   await term.fill("three");
   await page.waitForURL(/unfinished=/);
   await page.reload();
@@ -141,7 +141,7 @@ pageTest("a value that Set up refuses stays in its field until it is corrected o
   await page.getByRole("spinbutton", { name: "Servers", exact: true }).fill("4");
   await assertKept();
   await fromMenu(page, "Add a step");
-  await button(page, "Set up").click();
+  await setUp(page);
   await assertKept();
   await button(page, "Start from blank").click();
   await undo(page);

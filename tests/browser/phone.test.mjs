@@ -1,13 +1,21 @@
 import { THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, chooseScenario, eventually, go, node, oneLeader, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
+import { boxOf, button, chooseScenario, dialog, eventually, frames, go, node, noDialog, oneLeader, pause, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
+import { asNewcomer } from "./support/browser.mjs";
+import { native } from "./support/native.mjs";
 
 const PHONES = [
   { width: 390, height: 844 },
   { width: 320, height: 640 },
 ];
 
-const SHEETS = ["Break it", "Story", "Inspect", "Settings", "Diagram"];
-const opener = (page, name) => (name === "Diagram" ? button(page, name) : page.getByRole("tab", { name, exact: true }));
+const SHEETS = ["Break it", "Story", "Inspect", "Clients", "Settings", "Diagram"];
+
+// Two taps lead to any panel.
+async function openSheet(page, name) {
+  await button(page, "More").click();
+  const more = page.getByRole("group", { name: "More", exact: true });
+  await more.getByRole(name === "Diagram" ? "button" : "tab", { name, exact: true }).click();
+}
 
 const sideways = (page) =>
   page.evaluate(() => {
@@ -39,16 +47,16 @@ for (const size of sample(PHONES, 2, 1)) {
     { size, touch: true, route: "#/raft?seed=42" },
     async ({ page }) => {
       const leader = await oneLeader(page);
-      const [head, drawing] = await Promise.all([boxOf(page.getByRole("banner").first()), boxOf(stage(page))]);
-      assert.ok(drawing.height >= 0.55 * (size.height - head.height) - 1, `the stage has ${drawing.height} of ${size.height}`);
+      const drawing = await boxOf(stage(page));
+      assert.ok(drawing.height >= 0.6 * size.height, `the stage has ${drawing.height} of ${size.height}`);
       for (const name of SHEETS) {
-        await opener(page, name).click();
+        await openSheet(page, name);
         const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
         const [box, play] = [await boxOf(sheet), await boxOf(button(page, "Play"))];
-        assert.ok(box.y >= play.y + play.height, `${name} covers the playback controls`);
+        assert.ok(box.y + box.height <= play.y, `${name} covers the playback controls`);
         assert.ok((await boxOf(stage(page))).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
         assert.deepEqual(await sideways(page), [], name);
-        await opener(page, name).click();
+        await button(page, name === "Diagram" ? "Close the diagram" : "Close panels").click();
         await sheet.waitFor({ state: "hidden" });
       }
 
@@ -75,6 +83,52 @@ for (const size of sample(PHONES, 2, 1)) {
   );
 }
 
+// Runs in the page. Returns the buttons and the stage's texts that are too small for a phone.
+function tooSmall() {
+  const seen = (selector) => [...document.querySelectorAll(selector)].filter((one) => one.checkVisibility({ visibilityProperty: true }));
+  const low = seen(".lab :is(.btn, .round, .status-line button)").filter((one) => one.getBoundingClientRect().height < 39.9);
+  const tiny = seen(".drawing text").filter((one) => Number.parseFloat(getComputedStyle(one).fontSize) * one.getScreenCTM().d < 11.9);
+  return [...low, ...tiny].map((one) => one.ariaLabel ?? one.textContent);
+}
+
+for (const { id } of sample(native("list"), 6, 2)) {
+  const size = { width: 390, height: 664 };
+  const options = { route: `#/${id}`, size, touch: true, still: true, reducedMotion: true, before: asNewcomer };
+  pageTest(`on a phone, ${id} has 62% of the height for its stage, also after a kill and a split`, options, async ({ page }) => {
+    const check = async (when) => {
+      await frames(page);
+      const { height } = await boxOf(stage(page));
+      assert.ok(height >= 0.62 * size.height, `${when}, the stage is ${height} px high`);
+      assert.deepEqual(await page.evaluate(tooSmall), [], when);
+    };
+    await button(page, "More").waitFor();
+    await check("at first");
+    await tool(page, "Kill");
+    await page.locator("[data-node]:not([data-role=client])").last().click();
+    await button(page, "Kill nodes").click();
+    await check("after a kill");
+    await button(page, "Split the network").click();
+    await dialog(page, "Split the network").getByRole("button", { name: "Split", exact: true }).click();
+    await noDialog(page);
+    await check("after a split");
+  });
+}
+
+for (const size of [
+  { width: 320, height: 568 },
+  { width: 844, height: 390 },
+]) {
+  pageTest(`at ${size.width} × ${size.height}, the run and its controls are in view`, { route: "#/paxos", size, touch: true, before: asNewcomer }, async ({ page }) => {
+    await pause(page);
+    const parts = [stage(page), page.locator(".status-line"), ...["Play", "Vector clocks", "Kill nodes", "More"].map((name) => button(page, name))];
+    for (const part of parts) {
+      const { x, y, width, height } = await boxOf(part);
+      assert.ok(x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height, `${part}`);
+    }
+    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), size.height);
+  });
+}
+
 pageTest(
   "a tap selects a node, and a scenario is chosen from its menu",
   { size: "phone", touch: true, route: "#/raft?seed=42", chromium: "a stock Firefox takes no touches from a test" },
@@ -91,7 +145,7 @@ if (THOROUGH)
     await oneLeader(page);
     assert.deepEqual(await axe(page), []);
     for (const name of SHEETS) {
-      await opener(page, name).click();
+      await openSheet(page, name);
       assert.deepEqual(await axe(page, { within: [".right", ".timeline"] }), [], name);
     }
   });

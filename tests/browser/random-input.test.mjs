@@ -2,7 +2,7 @@
 // NETSPLIT_SEED chooses the pages, the windows and the actions. Time passes only as an action, so that a seed repeats its run.
 import { readFileSync } from "node:fs";
 import { SIZES, THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { button, frames } from "./support/lab.mjs";
+import { button, frames, setUp } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const SEED = Number(process.env.NETSPLIT_SEED ?? 1);
@@ -66,7 +66,7 @@ async function choose(page, pick) {
 }
 
 async function edit(page) {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   await button(page, "Done").waitFor();
 }

@@ -1,6 +1,6 @@
 // Tests that no control is clipped or covered at any screen size from a phone to a projector.
 import { assert, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, lab, seek, select, slider, state, status } from "./support/lab.mjs";
+import { boxOf, button, dialog, eventually, frames, go, lab, pause, seek, select, slider, stage, state, status } from "./support/lab.mjs";
 
 const SIZES = [
   [1440, 900],
@@ -33,7 +33,7 @@ for (const [width, height] of sample(SIZES, 4, 2)) {
     async ({ page }) => {
       await crowd(page);
       const controls = [
-        ...["Kill nodes", "Split the network", "Heal the network", "Write"].map((name) => button(page, name)),
+        ...["Kill nodes", "Split the network", width > 900 ? "Heal the network" : "More", "Write"].map((name) => button(page, name)),
         ...["Play", "Step back", "Step forward", "Vector clocks", "Back to now", "Share this moment", "Menu"].map((name) => button(page, name)),
         slider(page, "Time"),
         ...(width > 1200 ? [button(page, "Speed")] : []),
@@ -55,6 +55,25 @@ for (const [width, height] of sample(SIZES, 4, 2)) {
     },
   );
 }
+
+for (const [width, height] of sample([SIZES[1], [390, 664], [844, 390]], 3, 1)) {
+  pageTest(`at ${width} × ${height} the Split dialog leaves the picture in sight`, { size: { width, height }, route: "#/raft", still: true }, async ({ page }) => {
+    await button(page, "Split the network").click();
+    const form = await boxOf(dialog(page, "Split the network"));
+    const picture = await boxOf(stage(page));
+    assert.ok(picture.x + picture.width <= form.x + 1 || picture.y + picture.height <= form.y + 1, JSON.stringify({ picture, form }));
+  });
+}
+
+pageTest("Play is in the same place in every lab", { size: "projector", route: null, still: true }, async ({ page, url }) => {
+  const places = [];
+  for (const id of ["raft", "tracing", "mutual-exclusion"]) {
+    await go(page, url(`#/${id}`));
+    await pause(page);
+    places.push(await boxOf(button(page, "Play")));
+  }
+  assert.deepEqual(places.slice(1), places.slice(0, -1));
+});
 
 pageTest("presenter mode hides the panels and enlarges the node labels", { size: "projector", route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 700);

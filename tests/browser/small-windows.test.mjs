@@ -1,6 +1,6 @@
 // Tests that every kind of page has a usable stage when it is opened in a small window, rather than resized to one.
 import { THOROUGH, assert, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, go, hurry, mainButton, node, seek, seekUntil, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, frames, go, hurry, mainButton, node, seek, seekUntil, setUp, tab } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const WINDOWS = [
@@ -10,7 +10,7 @@ const WINDOWS = [
 ];
 
 async function edit(page) {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Start from blank").click();
   await button(page, "Done").click();
 }

@@ -7,6 +7,7 @@ import { native } from "./support/native.mjs";
 const selectedTab = (page) => page.getByRole("tablist", { name: "Panels" }).getByRole("tab", { selected: true }).textContent();
 const crashed = async (page) => (await nodes(page)).filter(({ status }) => status === "crashed").length;
 
+const PHONE = { width: 390, height: 664 };
 const INVITATIONS = [
   ["Kill the leader", "The others elected a new leader.", 1],
   ["Kill two more servers", "Two of five aren't a majority.", 3],
@@ -15,7 +16,7 @@ const INVITATIONS = [
 
 for (const [name, size, selector] of [
   ["a laptop", "laptop", ".start"],
-  ["a phone", { width: 390, height: 664 }, ".start-line"],
+  ["a phone", PHONE, ".start-line"],
 ]) {
   pageTest(`on ${name}, a newcomer takes Raft's invitations with one key`, { route: "#/raft", size, before: asNewcomer }, async ({ page }) => {
     const start = page.locator(selector);
@@ -35,9 +36,13 @@ for (const [name, size, selector] of [
   });
 }
 
-pageTest("on a phone, the line leads to the rest of its text", { route: "#/raft", size: { width: 390, height: 664 }, before: asNewcomer }, async ({ page }) => {
-  await page.getByText("Read more").click();
-  await page.getByText("etcd and Consul work this way.").waitFor();
+pageTest("on a phone, the story is told from the start, and an outcome is shown whole", { route: "#/paxos", size: PHONE, before: asNewcomer }, async ({ page }) => {
+  await page.locator("[data-sentence]").waitFor();
+  await button(page, "Propose a different value").click();
+  const outcome = await boxOf(page.locator(".start-line").getByText(/The proposer had to adopt .* has accepted “debit 500”/));
+  assert.ok(outcome.y + outcome.height <= (await boxOf(button(page, "Play"))).y);
+  await button(page, "Play").click();
+  await page.locator("[data-sentence]").waitFor();
 });
 
 pageTest(

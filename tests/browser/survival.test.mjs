@@ -1,7 +1,7 @@
 // Tests What can it survive?, the sites in Set up, and both in an embed. tests/native/survival checks the answers themselves.
 import { assert, axe, hostTest, pageTest } from "./support/lib.mjs";
 import { field } from "./support/example.mjs";
-import { boxOf, button, eventually, go, stage, state, tab } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, setUp, stage, state, tab } from "./support/lab.mjs";
 
 const SURVIVE = "What can it survive?";
 const table = (page, phase) => page.locator(`[data-survival=${phase}]`);
@@ -38,7 +38,7 @@ pageTest("the table can be stopped and copied, and shows that a fourth server ga
 });
 
 pageTest("a third site in Set up changes the rows, and a row plays its run", { route: "#/raft?seed=7", size: "phone" }, async ({ page, url }) => {
-  await button(page, "Set up").click();
+  await setUp(page);
   await button(page, "Add sites").click();
   await field(page, "Name of site 2").fill("n1");
   await page.getByRole("alert").getByText("already called n1").waitFor();

@@ -1,5 +1,5 @@
 // Tests the bar that joins a topic's pages, coming back to them, and Find's rules and chapters.
-import { THOROUGH, assert, axe, pageTest, ready, sample } from "./support/lib.mjs";
+import { THOROUGH, assert, axe, pageTest, ready } from "./support/lib.mjs";
 import { boxOf, button, eventually, freezeTime, go, mainButton, pause, scenarioMenu, seek, state } from "./support/lab.mjs";
 
 const bar = (page) => page.locator(".topic-bar");
@@ -17,31 +17,26 @@ async function moment(page) {
   return { time, events, digest, running };
 }
 
-for (const [size, locale, names] of sample(
-  [
-    ["laptop", "en", ["Lesson", "Practice", "Chapter"]],
-    ["phone", "de", ["Lektion", "Üben", "Kapitel"]],
-  ],
-  2,
-  1,
-)) {
-  pageTest(
-    `on a ${size}, the bar keeps its place on all four pages (${locale})`,
-    { route: "#/coordination", size, locale, still: true, fresh: true },
-    async ({ page }) => {
-      const place = async () => {
-        await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === "loaded"));
-        return boxOf(bar(page).getByRole("link").last());
-      };
-      const first = await place();
-      for (const name of names) {
-        await turnTo(page, name);
-        assert.deepEqual(await place(), first, name);
-        assert.deepEqual(await axe(page, { exclude: ["netsplit-lab"] }), [], name);
-      }
-    },
-  );
-}
+pageTest("the bar keeps its place on all four pages", { route: "#/coordination", size: "laptop", still: true, fresh: true }, async ({ page }) => {
+  const place = async () => {
+    await page.waitForFunction(() => [...document.fonts].some(({ status }) => status === "loaded"));
+    return boxOf(bar(page).getByRole("link").last());
+  };
+  const first = await place();
+  for (const name of ["Lesson", "Practice", "Chapter"]) {
+    await turnTo(page, name);
+    assert.deepEqual(await place(), first, name);
+    assert.deepEqual(await axe(page, { exclude: ["netsplit-lab"] }), [], name);
+  }
+});
+
+pageTest("on a phone, the title's menu leads to the chapter", { route: "#/coordination", size: "phone", locale: "de", still: true, fresh: true }, async ({ page }) => {
+  await bar(page).getByRole("link", { name: "Lektion" }).waitFor();
+  await page.getByRole("button", { name: /^Szenario: / }).click();
+  await page.getByRole("link", { name: "Kapitel" }).click();
+  await arrived(page, "Kapitel");
+  await turnTo(page, "Üben");
+});
 
 if (THOROUGH)
   pageTest(

@@ -34,6 +34,7 @@ mod search;
 mod session_guarantees;
 mod side_by_side;
 mod starting_state;
+mod style_sheets;
 mod survival;
 mod tidy;
 mod tidy_support;

@@ -47,6 +47,7 @@ pub fn make(folder: &Path, profile: Profile) -> Outcome {
     chapters::write_into(&fresh, true)?;
     crate::pictures::fill_gaps(&fresh)?;
     site_files::write_algorithms(&fresh)?;
+    site_files::write_panel_styles(&fresh)?;
     site_files::write_loader(&fresh)?;
     if profile == Profile::Web {
         shrink(&fresh)?;
@@ -64,6 +65,7 @@ pub fn finish_for_trunk() -> Outcome {
     };
     chapters::write_into(&page, false)?;
     site_files::write_algorithms(&page)?;
+    site_files::write_panel_styles(&page)?;
     site_files::write_loader(&page)?;
     site_files::write_list(&page)
 }
@@ -227,7 +229,7 @@ mod tests {
         let link = format!("<link rel=\"stylesheet\" href=\"./{style}\">");
         assert_eq!(text, format!("<p>Hello</p>\n{link}\n{}", names(&modules)));
         let later =
-            format!("{page}<link data-trunk rel=\"css\" href=\"static/styles/status.css\" data-later>\n");
+            format!("{page}<link data-trunk rel=\"css\" href=\"static/styles/topic.css\" data-later>\n");
         let (text, both) = put_files(&later, &folder, &modules).unwrap_or_else(|_| panic!("it is made"));
         let second = both.strip_prefix(&format!("{style} ")).expect("the first sheet is the same");
         let link = format!("<link rel=\"stylesheet\" href=\"./{second}\" disabled>\n");

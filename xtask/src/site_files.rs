@@ -26,6 +26,42 @@ pub fn write_loader(page: &Path) -> Outcome {
     write(&page.join(LOADER), script + "export {};\n")
 }
 
+/// The style sheets that a lab loads with its controls, after its first frame. Later ones override earlier ones.
+const PANEL_STYLES: &[&str] = &[
+    "static/styles/panels/by-hand.css",
+    "static/styles/panels/start.css",
+    "static/styles/panels/incident.css",
+    "static/styles/panels/why.css",
+    "static/styles/panels/settings.css",
+    "static/styles/panels/charts.css",
+    "static/styles/panels/sections.css",
+    "static/styles/panels/story.css",
+    "static/styles/panels/break-it.css",
+    "static/styles/panels/search.css",
+    "static/styles/panels/tables.css",
+    "static/styles/panels/clients.css",
+    "static/styles/panels/logs.css",
+    "static/styles/panels/terminals.css",
+    "static/styles/panels/documents.css",
+    "static/styles/panels/block-tree.css",
+    "static/styles/panels/waterfall.css",
+    "static/styles/panels/errors.css",
+    "static/styles/panels/dialogs.css",
+    "static/styles/panels/split-dialog.css",
+    "static/styles/panels/share.css",
+    "static/styles/panels/experiments.css",
+    "crates/draw/styles/diagram.css",
+];
+
+/// Joins [`PANEL_STYLES`] into panels.css, so that they take one request.
+pub fn write_panel_styles(page: &Path) -> Outcome {
+    let mut rules = Vec::new();
+    for path in PANEL_STYLES {
+        rules.extend(read(&root().join(path))?);
+    }
+    write(&page.join("panels.css"), rules)
+}
+
 /// Gives each lab's pseudocode a file of its own, so that a download needs only that of its labs.
 pub fn write_algorithms(page: &Path) -> Outcome {
     let folder = page.join("algorithms");

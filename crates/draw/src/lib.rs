@@ -1,6 +1,7 @@
 //! Renders runs as drawings and text for both the page and the command line. Nothing here needs a browser or
 //! is specific to a protocol.
 
+pub mod breakpoints;
 pub mod causes;
 pub mod chart;
 pub mod class;

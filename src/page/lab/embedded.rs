@@ -6,14 +6,11 @@ use super::{LabPage, frames};
 use crate::page::run::diagram::{AutoSizedDiagram, DiagramProps};
 use crate::page::widgets::lazy_view::lazy_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::breakpoints::{COLUMN_MAX, PHONE_MAX};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::Notice;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
-
-/// Breakpoints in CSS pixels. Below the first, the latest line of the story gets its own row; below the
-/// second, buttons lose their labels.
-const NARROW: [f64; 2] = [760.0, 480.0];
 
 /// The space-time diagram, loaded lazily because embeds show it only in lessons.
 static DIAGRAM: Lazy<fn(&DiagramProps) -> Html> =
@@ -21,9 +18,10 @@ static DIAGRAM: Lazy<fn(&DiagramProps) -> Html> =
 
 impl LabPage {
     /// Returns the CSS classes for a narrow embed. A media query wouldn't work, because it would measure the
-    /// host page instead of the embed.
+    /// host page instead of the embed. In a column, the latest line of the story gets its own row, and on a phone,
+    /// buttons lose their labels.
     pub(super) fn narrow_embed_css_class(&self) -> Option<&'static str> {
-        let [narrow, tight] = NARROW.map(|width| self.size.is_none_or(|size| size.0 < width));
+        let [narrow, tight] = [COLUMN_MAX, PHONE_MAX].map(|width| self.size.is_none_or(|size| size.0 <= width));
         match &self.place {
             HostMode::Embedded(_) if tight => Some("narrow tight"),
             HostMode::Embedded(_) if narrow => Some("narrow"),

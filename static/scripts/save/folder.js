@@ -6,8 +6,8 @@ import { checksumOf, gzip } from "./gzip.js";
 
 /** @import { AboutFolder, Bytes, Collect, FolderOrder, Pack, Parts, Site, SiteFile } from "../../types/save.js" */
 
-// The controls wait for these (src/platform/resources.rs).
-const PANEL_STYLES = ["panels.css", "dialogs.css", "diagram.css"];
+// The controls wait for this (src/platform/resources.rs).
+const PANEL_STYLES = "panels.css";
 const READER = "packs.js";
 // The scripts that are joined into the reader.
 const JOINED = ["words.js", "save/runtime.js", `save/${READER}`];
@@ -39,7 +39,7 @@ export async function makeFolder(site, parts, order, compiled, collect) {
   const loose = files(labs).filter((path) => path.startsWith("playground/") && !path.endsWith(".md"));
   // Readers get the first pack to see a lab, and the second only to use its lessons and tools. Each further lab has its own.
   const lists = [
-    [...site.styles, "embed.css", site.wasm, ...files(labs.slice(0, 1), FIRST), ...PANEL_STYLES, "font/inter.woff2"],
+    [...site.styles, "embed.css", site.wasm, ...files(labs.slice(0, 1), FIRST), PANEL_STYLES, "font/inter.woff2"],
     files(labs.slice(0, 1)),
     ...labs.slice(1).map((id) => files([id])),
   ];

@@ -216,6 +216,15 @@ export async function chooseScenario(page, title) {
   await button(page, `Scenario: ${title}`).waitFor();
 }
 
+// Returns a control, having opened the menu that holds it on a small screen.
+async function inSight(control, opener) {
+  await control.or(opener).first().waitFor();
+  if (!(await control.isVisible())) await opener.click();
+  return control;
+}
+
+export const setUp = async (page) => (await inSight(button(page, "Set up").first(), scenarioMenu(page))).click();
+
 // Opens the Break it tab with all its lists unfolded, and returns it.
 export async function breakIt(page) {
   const panel = await tab(page, "Break it");
@@ -227,7 +236,7 @@ export async function breakIt(page) {
 // Opens the space-time diagram, which starts closed, and returns it.
 export async function openDiagram(page) {
   const diagram = page.getByRole("group", { name: /^Space-time diagram/ });
-  await button(page, "Diagram").click();
+  await (await inSight(button(page, "Diagram"), button(page, "More"))).click();
   await diagram.waitFor();
   // The stage gives up some of its height on the next frame.
   await frames(page, 2);
@@ -258,10 +267,10 @@ const MAIN_TABS = ["Break it", "Algorithm", "Story", "Inspect", "Settings"];
 export async function tab(page, name) {
   const named = (name) => page.getByRole("tab", { name, exact: true });
   const panel = page.getByRole("tabpanel", { name, exact: true });
-  const main = named(MAIN_TABS.includes(name) ? name : "Inspect");
-  // On a phone, a second tap would close the sheet.
+  const main = await inSight(named(MAIN_TABS.includes(name) ? name : "Inspect"), button(page, "More"));
+  // In presenter mode, a second click would close the panels.
   const isOpen = (await main.getAttribute("aria-selected")) === "true" && (await page.getByRole("tabpanel").isVisible());
-  if (!isOpen) await main.click();
+  if (!isOpen || (await page.getByRole("group", { name: "More", exact: true }).isVisible())) await main.click();
   await page.getByRole("tabpanel").waitFor();
   if (!MAIN_TABS.includes(name)) await named(name).click();
   else if (name === "Inspect" && (await named("Details").isVisible())) await named("Details").click();

@@ -35,12 +35,12 @@ pub fn read(path: &str) -> String {
     fs::read_to_string(root().join(path)).unwrap_or_default()
 }
 
-fn rust_files(folder: &Path, files: &mut Vec<PathBuf>) {
+fn collect_files(folder: &Path, wanted: &str, files: &mut Vec<PathBuf>) {
     let Ok(entries) = fs::read_dir(folder) else { return };
     for path in entries.flatten().map(|entry| entry.path()) {
         if path.is_dir() && !path.ends_with("target") && !path.ends_with("node_modules") {
-            rust_files(&path, files);
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
+            collect_files(&path, wanted, files);
+        } else if path.extension().is_some_and(|extension| extension == wanted) {
             files.push(path);
         }
     }
@@ -54,12 +54,18 @@ pub fn sources() -> &'static [Source] {
 
 /// Returns every Rust file in `folders`, sorted by path.
 pub fn sources_in(folders: &[&str]) -> Vec<Source> {
+    files_in(folders, "rs").iter().map(|path| Source::new(path, read(path))).collect()
+}
+
+/// Returns the sorted paths of the files in `folders` that have this extension, relative to the project root.
+pub fn files_in(folders: &[&str], extension: &str) -> Vec<String> {
     let mut files = Vec::new();
     for folder in folders {
-        rust_files(&root().join(folder), &mut files);
+        collect_files(&root().join(folder), extension, &mut files);
     }
     files.sort();
-    files.iter().map(|file| Source::read(file)).collect()
+    let relative = files.iter().map(|file| file.strip_prefix(root()).expect("it was found under the root"));
+    relative.map(|path| path.to_string_lossy().replace('\\', "/")).collect()
 }
 
 /// Returns the protocol names, taken from the directories `crates/labs/<group>/<protocol>`.
@@ -122,15 +128,6 @@ pub fn orphans() -> Vec<String> {
 }
 
 impl Source {
-    fn read(file: &Path) -> Source {
-        let path = file
-            .strip_prefix(root())
-            .expect("it was found under the root")
-            .to_string_lossy()
-            .replace('\\', "/");
-        Source::new(&path, fs::read_to_string(file).expect("it was listed a moment ago"))
-    }
-
     /// Creates a source from its text and its path relative to the project root.
     pub fn new(path: &str, text: String) -> Source {
         let steps: Vec<&str> = path.split('/').collect();

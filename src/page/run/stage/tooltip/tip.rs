@@ -124,7 +124,7 @@ impl Tip {
         let Some((shown, tooltip)) = self.shown.as_ref().zip(self.tooltip.cast::<HtmlElement>()) else {
             return;
         };
-        let font = if scene.stage.big { 18.0 } else { 13.0 };
+        let font = if scene.stage.big { 20.0 } else { 13.0 };
         let width = (WIDTH_MAX * font).min(scene.stage.size.0 - PADDING);
         set(&tooltip, "font-size", &length(font));
         set(&tooltip, "max-width", &length(width));
