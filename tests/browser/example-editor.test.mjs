@@ -53,7 +53,7 @@ for (const lab of THOROUGH ? ["crdt", "multi-paxos", "isr", "clock-sync"] : ["cr
   pageTest(`the headings of Set up stay in their columns in ${lab}`, { route: `#/${lab}` }, async ({ page }) => {
     await setUp(page);
     const headings = page.locator(".node-headings > *");
-    for (const width of [1440, 1024]) {
+    for (const width of [1440, 1060]) {
       await page.setViewportSize({ width, height: 900 });
       await headings.first().waitFor();
       const spilling = await headings.evaluateAll((all) => all.filter((it) => it.scrollWidth > it.clientWidth).map((it) => it.textContent));

@@ -21,7 +21,7 @@ pageTest("on a phone a suggested split replaces the last one, and a node can be 
     await noDialog(page);
     await eventually("one cut", async () => (await cuts(page).count()) === 1);
   }
-  await button(page, "Add or remove nodes").click();
+  await button(page, "More").click();
   await page.getByText("The run is replayed with a spare node, which then joins.").waitFor();
   await button(page, "Add a node").click();
   await node(page, "n6").waitFor();

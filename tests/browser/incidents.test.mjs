@@ -47,6 +47,7 @@ pageTest("on a phone, an incident waits until its account has been read", { rout
   assert.equal((await state(page)).running, false);
   await button(page, "Watch the run").click();
   await noDialog(page);
+  await page.getByRole("button", { name: /^Scenario: / }).click();
   await button(page, "What happened?").click();
   await button(page, "Try the remedy").click();
   await noDialog(page);

@@ -1,5 +1,23 @@
 import { THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { boxOf, button, chooseScenario, dialog, eventually, frames, go, node, noDialog, oneLeader, pause, select, stage, state, status, stroke, tool } from "./support/lab.mjs";
+import {
+  boxOf,
+  button,
+  chooseScenario,
+  dialog,
+  eventually,
+  frames,
+  go,
+  node,
+  noDialog,
+  oneLeader,
+  pause,
+  select,
+  stage,
+  state,
+  status,
+  stroke,
+  tool,
+} from "./support/lab.mjs";
 import { asNewcomer } from "./support/browser.mjs";
 import { native } from "./support/native.mjs";
 
@@ -118,15 +136,19 @@ for (const size of [
   { width: 320, height: 568 },
   { width: 844, height: 390 },
 ]) {
-  pageTest(`at ${size.width} × ${size.height}, the run and its controls are in view`, { route: "#/paxos", size, touch: true, before: asNewcomer }, async ({ page }) => {
-    await pause(page);
-    const parts = [stage(page), page.locator(".status-line"), ...["Play", "Vector clocks", "Kill nodes", "More"].map((name) => button(page, name))];
-    for (const part of parts) {
-      const { x, y, width, height } = await boxOf(part);
-      assert.ok(x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height, `${part}`);
-    }
-    assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), size.height);
-  });
+  pageTest(
+    `at ${size.width} × ${size.height}, the run and its controls are in view`,
+    { route: "#/paxos", size, touch: true, before: asNewcomer },
+    async ({ page }) => {
+      await pause(page);
+      const parts = [stage(page), page.locator(".status-line"), ...["Play", "Vector clocks", "Kill nodes", "More"].map((name) => button(page, name))];
+      for (const part of parts) {
+        const { x, y, width, height } = await boxOf(part);
+        assert.ok(x >= 0 && y >= 0 && x + width <= size.width && y + height <= size.height, `${part}`);
+      }
+      assert.equal(await page.evaluate(() => document.documentElement.scrollHeight), size.height);
+    },
+  );
 }
 
 pageTest(

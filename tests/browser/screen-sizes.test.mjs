@@ -57,12 +57,16 @@ for (const [width, height] of sample(SIZES, 4, 2)) {
 }
 
 for (const [width, height] of sample([SIZES[1], [390, 664], [844, 390]], 3, 1)) {
-  pageTest(`at ${width} × ${height} the Split dialog leaves the picture in sight`, { size: { width, height }, route: "#/raft", still: true }, async ({ page }) => {
-    await button(page, "Split the network").click();
-    const form = await boxOf(dialog(page, "Split the network"));
-    const picture = await boxOf(stage(page));
-    assert.ok(picture.x + picture.width <= form.x + 1 || picture.y + picture.height <= form.y + 1, JSON.stringify({ picture, form }));
-  });
+  pageTest(
+    `at ${width} × ${height} the Split dialog leaves the picture in sight`,
+    { size: { width, height }, route: "#/raft", still: true },
+    async ({ page }) => {
+      await button(page, "Split the network").click();
+      const form = await boxOf(dialog(page, "Split the network"));
+      const picture = await boxOf(stage(page));
+      assert.ok(picture.x + picture.width <= form.x + 1 || picture.y + picture.height <= form.y + 1, JSON.stringify({ picture, form }));
+    },
+  );
 }
 
 pageTest("Play is in the same place in every lab", { size: "projector", route: null, still: true }, async ({ page, url }) => {

@@ -122,13 +122,13 @@ pageTest("on a phone, no node's buttons cover the finger table", { ...STILL, rou
 
 pageTest(
   "on a phone, a long outcome and the sentence after it can be read in full",
-  { ...STILL, route: "#/two-phase-commit?seed=7", size: WINDOWS[2] },
+  { ...STILL, route: "#/two-phase-commit", size: WINDOWS[2] },
   async ({ page }) => {
     await seek(page, 800);
     await mainButton(page).click();
     const words = page.locator(".latest:has([data-yours])");
     const isFolded = () => words.evaluate((words) => words.scrollHeight > words.clientHeight + 4);
-    await seekUntil(page, "the words need a fifth line", isFolded);
+    await seekUntil(page, "the words need a sixth line", isFolded);
     await words.click({ position: { x: 20, y: 5 } });
     assert.ok(!(await isFolded()), await words.innerText());
   },

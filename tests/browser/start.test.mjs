@@ -36,14 +36,18 @@ for (const [name, size, selector] of [
   });
 }
 
-pageTest("on a phone, the story is told from the start, and an outcome is shown whole", { route: "#/paxos", size: PHONE, before: asNewcomer }, async ({ page }) => {
-  await page.locator("[data-sentence]").waitFor();
-  await button(page, "Propose a different value").click();
-  const outcome = await boxOf(page.locator(".start-line").getByText(/The proposer had to adopt .* has accepted “debit 500”/));
-  assert.ok(outcome.y + outcome.height <= (await boxOf(button(page, "Play"))).y);
-  await button(page, "Play").click();
-  await page.locator("[data-sentence]").waitFor();
-});
+pageTest(
+  "on a phone, the story is told from the start, and an outcome is shown whole",
+  { route: "#/paxos", size: PHONE, before: asNewcomer },
+  async ({ page }) => {
+    await page.locator("[data-sentence]").waitFor();
+    await button(page, "Propose a different value").click();
+    const outcome = await boxOf(page.locator(".start-line").getByText(/The proposer had to adopt .* has accepted “debit 500”/));
+    assert.ok(outcome.y + outcome.height <= (await boxOf(button(page, "Play"))).y);
+    await button(page, "Play").click();
+    await page.locator("[data-sentence]").waitFor();
+  },
+);
 
 pageTest(
   "a link to a scene opens on Break it, and a chosen tab outlasts the lab",

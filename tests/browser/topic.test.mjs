@@ -30,13 +30,17 @@ pageTest("the bar keeps its place on all four pages", { route: "#/coordination",
   }
 });
 
-pageTest("on a phone, the title's menu leads to the chapter", { route: "#/coordination", size: "phone", locale: "de", still: true, fresh: true }, async ({ page }) => {
-  await bar(page).getByRole("link", { name: "Lektion" }).waitFor();
-  await page.getByRole("button", { name: /^Szenario: / }).click();
-  await page.getByRole("link", { name: "Kapitel" }).click();
-  await arrived(page, "Kapitel");
-  await turnTo(page, "Üben");
-});
+pageTest(
+  "on a phone, the title's menu leads to the chapter",
+  { route: "#/coordination", size: "phone", locale: "de", still: true, fresh: true },
+  async ({ page }) => {
+    await bar(page).getByRole("link", { name: "Lektion" }).waitFor();
+    await page.getByRole("button", { name: /^Szenario: / }).click();
+    await page.getByRole("link", { name: "Kapitel" }).click();
+    await arrived(page, "Kapitel");
+    await turnTo(page, "Üben");
+  },
+);
 
 if (THOROUGH)
   pageTest(

@@ -106,10 +106,7 @@ pub fn a_lab_does_not_pause_at_the_end_of_its_opening_scene(lab: &'static Lab) {
         assert_eq!(player.pace.cue_at_playhead(&player.timeline), None, "{} pauses", lab.about.id);
         false
     });
-    let other = opened(lab);
-    other.player_mut().pace.set_follows_reader(false);
-    let unheld = watch(&mut other.player_mut(), scene.until + MS, |_| false);
-    println!("{}: the opening ends after {watched:.1} s, or {unheld:.1} s without reading", lab.about.id);
+    println!("{}: the opening ends after {watched:.1} s", lab.about.id);
 }
 
 /// The maximum time that a newly opened scene can take to show its main point if it waits for no sentence, in seconds.

@@ -23,7 +23,9 @@ impl ExampleEditor {
         let light = light.unwrap_or_else(|| staging::highlights(&example.staging()));
         playback.is_outline = light.is_outline;
         playback.shows_vector_clocks = light.vector_clocks;
-        self.highlights = Rc::new(Highlights { is_edited: true, ..light });
+        // Scaled into the room that the forms leave, the canvas would be too small to read.
+        let canvas = light.canvas.clone().filter(|_| self.set_up.is_none());
+        self.highlights = Rc::new(Highlights { is_edited: true, canvas, ..light });
     }
 
     /// Handles a message that changes how the stage looks, and writes the change into the text.

@@ -21,7 +21,8 @@ impl LabPage {
     /// host page instead of the embed. In a column, the latest line of the story gets its own row, and on a phone,
     /// buttons lose their labels.
     pub(super) fn narrow_embed_css_class(&self) -> Option<&'static str> {
-        let [narrow, tight] = [COLUMN_MAX, PHONE_MAX].map(|width| self.size.is_none_or(|size| size.0 <= width));
+        let [narrow, tight] =
+            [COLUMN_MAX, PHONE_MAX].map(|width| self.size.is_none_or(|size| size.0 <= width));
         match &self.place {
             HostMode::Embedded(_) if tight => Some("narrow tight"),
             HostMode::Embedded(_) if narrow => Some("narrow"),

@@ -98,8 +98,13 @@ fn nodes_menu(props: &ActionsProps) -> Html {
             <span class="unseen">{ name }</span>
         </>
     };
+    html! { <Menu class="resizing" {name} {label}>{ resizing_entries(&props.player, &props.dispatch) }</Menu> }
+}
+
+/// Renders a menu's entries for adding and removing nodes.
+pub fn resizing_entries(player: &PlayerHandle, dispatch: &Callback<Msg>) -> Html {
     // As a view of their own, the entries are worked out only while the menu is open.
-    let entries = memo_view((props.player.clone(), props.dispatch.clone()), |(player, dispatch)| {
+    memo_view((player.clone(), dispatch.clone()), |(player, dispatch)| {
         let entry = |change: SizeChange| {
             let label = change.label.clone();
             let note = change.note.clone();
@@ -116,8 +121,7 @@ fn nodes_menu(props: &ActionsProps) -> Html {
             html! { <><button type="button" title={note.clone()} {disabled} {onclick}>{ label }</button><p class="hint">{ note }</p></> }
         };
         size_changes(&player.get()).into_iter().flatten().map(entry).collect()
-    });
-    html! { <Menu class="resizing" {name} {label}>{ entries }</Menu> }
+    })
 }
 
 /// If the reader has armed a tool, renders a hint on how to use it and a button that puts it away.

@@ -150,6 +150,18 @@ fn a_view_change_is_shown_within_five_seconds() {
 }
 
 #[test]
+fn a_takeover_is_shown_although_the_recovery_ends_later() {
+    for at in (100..400).step_by(23) {
+        let playback = opened("zab");
+        let mut player = playback.player_mut();
+        let opening = player.current_instant().at;
+        player.seek_time(opening + at * MS);
+        let leader = with_role(&player, "leader")[0];
+        assert_consequence(&mut player, &Input::Crash(leader), &["leader elected"]);
+    }
+}
+
+#[test]
 fn a_blocked_bank_is_shown_within_five_seconds() {
     let playback = opened("two-phase-commit");
     let mut player = playback.player_mut();

@@ -1,10 +1,13 @@
 //! Renders each region around the stage.
 
 use super::title_row::Topic;
-use super::{Event, LayoutSlots, LoadedLabPanels, break_it, example, rule_off, settings, title_row};
+use super::{
+    Event, LayoutSlots, LoadedLabPanels, break_it, example, is_screen_small, rule_off, settings, title_row,
+};
 use crate::page::example::Editor;
 use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
+use crate::page::run::actions::resizing_entries;
 use crate::page::run::diagram::{DiagramProps, drawer_button_view, drawer_view};
 use crate::page::run::incident::{Place, incident_button, incident_view};
 use crate::page::run::panels::{self, TabbedPanels, sheet_head_view};
@@ -14,6 +17,7 @@ use crate::page::run::survival::{SurvivalProps, survival_view};
 use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
+use netsplit_engine::controls::resizing::resizing;
 use netsplit_engine::controls::{Dialog, LessonAction, Msg, Playback, PlayerHandle, Tab};
 use netsplit_engine::player::{Player, Side};
 use netsplit_text::{t, tr};
@@ -128,7 +132,8 @@ impl LoadedLabPanels {
         let is_shown = !self.shown.is_presenting() && !player.current_branch().is_example;
         let start = self.start.as_ref().filter(|_| is_shown)?;
         let is_open = self.tab.unwrap_or(self.default_tab) == Tab::Start;
-        Some(if is_open { start.views(player) } else { (Html::default(), Html::default()) })
+        let is_seen = is_open || is_screen_small();
+        Some(if is_seen { start.views(player) } else { (Html::default(), Html::default()) })
     }
 
     fn table_view(&self, player: &PlayerHandle) -> Html {
@@ -183,7 +188,14 @@ impl LoadedLabPanels {
         let body = if has_table && self.is_table_open { self.table_view(&player) } else { rest };
         let break_it = html! { <>{ table_button }{ body }</> };
         let to_incident = incident_button(&player.get(), &self.dispatch);
-        let more = self.more_entries(&player, has_table);
+        let more = html! {
+            <>
+                { self.more_entries(&player, has_table) }
+                if !is_lesson && resizing(&player.get()).is_some() {
+                    <div class="menu-group size-changes">{ resizing_entries(&player, &self.dispatch) }</div>
+                }
+            </>
+        };
         html! {
             <>
                 <h2 class="unseen">{ t!("Panels") }</h2>

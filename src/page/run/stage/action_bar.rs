@@ -93,14 +93,18 @@ fn docked_place(bar: &HtmlElement, room: &Rect) -> Option<Rect> {
     bar.set_attribute(DOCKED, "").ok()?;
     let width = f64::from(bar.offset_width());
     let height = f64::from(bar.offset_height());
-    let stage_top = bar.parent_element()?.get_bounding_client_rect().top();
+    let stage = bar.parent_element()?.get_bounding_client_rect();
+    let sentence = sentence.get_bounding_client_rect();
     let scale = platform::scale_of(&lab);
-    let top = (sentence.get_bounding_client_rect().top() - stage_top) / scale;
-    let bottom = (lab.get_bounding_client_rect().bottom() - stage_top) / scale;
-    Some(Rect::new(room.middle().x - width / 2.0, top.min(bottom - height), width, height))
+    let top = (sentence.top() - stage.top()) / scale;
+    let bottom = (lab.get_bounding_client_rect().bottom() - stage.top()) / scale;
+    // On a phone held sideways, the sentence is beside the stage.
+    let is_beside = sentence.left() >= stage.right();
+    let middle = if is_beside { room.width + sentence.width() / scale / 2.0 } else { room.middle().x };
+    Some(Rect::new(middle - width / 2.0, top.min(bottom - height), width, height))
 }
 
-/// On a phone held sideways, a docked bar can be below the edge of the window. A host's page isn't ours to scroll.
+/// In a page that scrolls, a docked bar can be below the edge of the window. A host's page isn't ours to scroll.
 fn scroll_into_window(bar: &HtmlElement) {
     let height = web_sys::window().and_then(|window| window.inner_height().ok()?.as_f64());
     let is_below = height.is_some_and(|height| bar.get_bounding_client_rect().bottom() > height);

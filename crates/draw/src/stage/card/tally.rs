@@ -131,13 +131,16 @@ fn dots(out: &mut Shapes, votes: &Votes, start: Point, cards: &[Card]) {
     }
 }
 
-/// Returns a name that fits in a dot, such as `n1`, the `A` of `Bank A`, or the `12` of `n12`.
+/// Returns a name that fits in a dot, such as `n1`, the `A` of `Bank A`, `S3` for `Server 3`, or the `12` of `n12`.
 fn short_name(name: &str, cards: &[Card]) -> String {
     let font = Font::SmallBold;
     let last_word = name.rsplit(' ').next().unwrap_or(name);
     let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
+    // Beside the tally's words, a bare number would look like a count.
+    let initial = name.chars().next().filter(|_| last_word == number).map(String::from).unwrap_or_default();
+    let abbreviated = initial + last_word;
     let fitting =
-        [name, last_word, number].into_iter().find(|it| !it.is_empty() && font.width(it) <= NAME_WIDTH);
+        [name, &abbreviated, number].into_iter().find(|it| !it.is_empty() && font.width(it) <= NAME_WIDTH);
     let initials = || {
         let mut peers = cards.iter().map(|card| card.title.as_str());
         let fitted = font.fitted_name(name, &mut peers, NAME_WIDTH).replace('…', "");

@@ -77,13 +77,15 @@ fn has_other_cells(now: &Part, then: &Part) -> bool {
 pub fn mark_flights(stage: &Stage, flights: &mut [Flight]) {
     let Some(event) = stage.light.subject.and_then(|subject| subject.event) else { return };
     let is_sent = |flight: &Flight| flight.sent_by == event.events && !flight.face.routine && !flight.held;
-    if !flights.iter().any(is_sent) {
-        return;
-    }
+    let Some(sent) = flights.iter().find(|flight| is_sent(flight)) else { return };
+    // Some protocols send each copy in an event of its own, so that a crash can come between them.
+    let sender = sent.name.from;
+    let label = sent.label.clone();
+    let is_copy = |flight: &Flight| flight.name.from == sender && flight.label == label && !flight.held;
     for flight in flights {
         let is_readers = flight.held || stage.light.own_messages.contains(&flight.number);
         flight.emphasis = match () {
-            () if is_sent(flight) => Emphasis::Subject,
+            () if is_sent(flight) || is_copy(flight) => Emphasis::Subject,
             () if is_readers => Emphasis::Usual,
             () => Emphasis::Receding,
         };

@@ -7,10 +7,10 @@
 use super::own_action::recent_actions;
 use super::truth::{SEARCHED_MAX, changes_the_situation, contradicted_at, is_true};
 use crate::player::pace::{Pace, Speed, SpeedMode};
-use crate::player::queries::latest_story_line;
+use crate::player::queries::{changes_a_role, latest_story_line};
 use crate::player::timeline::Timeline;
 use netsplit_kit::lab::Aim;
-use netsplit_sim::{EventKind, Label, Micros, StoryRecord, Trace, When, first_index_where};
+use netsplit_sim::{EventKind, Label, Micros, StoryRecord, When};
 
 /// The usual limit for subtitles.
 pub const WORDS_PER_SECOND: f64 = 3.0;
@@ -67,13 +67,6 @@ fn is_turning_point(timeline: &Timeline, told: &StoryRecord) -> bool {
     let point = timeline.current_branch().untouched_scene().map(|scene| &scene.point);
     matches!(point, Some(Aim::Reach(name)) if told.line.has_id_or_milestone(name))
         || told.line.milestone.is_some() && changes_a_role(timeline.trace(), told)
-}
-
-fn changes_a_role(trace: &Trace, told: &StoryRecord) -> bool {
-    let changes = &trace.appearances;
-    let event = told.when.events;
-    let first = first_index_where(changes.len(), |i| changes.get(i).is_some_and(|it| it.events >= event));
-    changes.get(first).is_some_and(|it| it.events == event)
 }
 
 /// Whether a chain of messages leads from the reader's latest command to a line.

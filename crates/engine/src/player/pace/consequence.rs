@@ -1,7 +1,7 @@
 //! Looks ahead for the consequence of the reader's action, which is at the playhead.
 
 use super::speed::mean_delay;
-use crate::player::queries::{USUAL_DELAYS, recorded_operations, was_under_way};
+use crate::player::queries::{USUAL_DELAYS, changes_a_role, recorded_operations, was_under_way};
 use crate::player::timeline::Timeline;
 use netsplit_sim::{EventKind, Label, Micros, Operation, ServiceState, Sim, Status, StoryRecord, When};
 
@@ -75,6 +75,11 @@ pub fn find_stops(timeline: &mut Timeline, status: Option<&Status>, is_repair: b
             stops.push(told);
         }
     }
+    // A recovery can end long after the takeover, which is the part that the reader wants to see.
+    let takeover = milestones[..=place].iter().rfind(|told| changes_a_role(trace, told));
+    let is_missing =
+        |told: &&&StoryRecord| told.when.at < first.when.at && stops.iter().all(|stop| stop.when < told.when);
+    stops.extend(takeover.filter(|_| recovery.is_some()).filter(is_missing).copied());
     stops.push(sequel.unwrap_or(&first));
     Some(stops.iter().map(|told| told.when.at).collect())
 }

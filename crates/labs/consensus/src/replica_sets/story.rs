@@ -18,7 +18,7 @@ netsplit_sim::story! {
     CHAINS "replica-sets.chains" "{0} can't pull from a primary, so it syncs from {1}." => "chained replication";
     APPENDS "replica-sets.appends" "{0} applies {1} and appends it to its oplog as entry {2}.";
     PULLED "replica-sets.pulled" "{0} has pulled {1}'s oplog up to entry {2}." => "entries pulled";
-    COMMITS "replica-sets.commits" "{0}'s commit point reaches entry {1}, which {2} of {3} members have." => "committed";
+    COMMITS "replica-sets.commits" "{0}'s commit point reaches entry {1}, confirmed by {2} of {3} members." => "committed";
     ACKNOWLEDGES "replica-sets.acknowledges" "{0} acknowledges {1}'s write, confirmed by {2} of {3} members." => "write acknowledged";
     ROLLS_BACK "replica-sets.rolls-back" "{0} rolls back to entry {2}: its oplog has diverged from {1}'s." => "oplog rolled back";
     SECONDARY_READS "replica-sets.secondary-reads" "{0} answers {1} without asking the primary: {2} is {3}." => "read from a secondary";

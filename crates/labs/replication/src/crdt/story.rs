@@ -12,7 +12,7 @@ netsplit_sim::story! {
     UNDOES "crdt.undoes" "The {0} undoes only its own last text change: {1}." => "undone";
     REDOES "crdt.redoes" "The {0} redoes what it had undone: {1}." => "redone";
     RECEIVES "crdt.receives" "The {0} applies {1} from the {2}." => "copied" => "replicated";
-    MEANWHILE "crdt.meanwhile" "The {0} merges {1} from the {2} with concurrent changes." => "merged";
+    MEANWHILE "crdt.meanwhile" "The {0} merges the {2}'s concurrent change: {1}." => "merged";
     BOTH_DELETED "crdt.both-deleted" "The {1} also deleted “{2}”, which was already gone on the {0}." => "deleted twice";
     LEFT_OVER "crdt.left-over" "The {0} keeps new text that the {1} hadn't seen when deleting “{2}”." => "left over";
     TWO_TITLES "crdt.two-titles" "The {0}'s register keeps “{3}”, so the concurrent title “{4}” is lost." => "title lost";

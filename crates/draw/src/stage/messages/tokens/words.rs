@@ -103,6 +103,7 @@ impl<'a> Placer<'a> {
         let has_turn = !is_busy
             && !wanted.is_fleeting
             && !wanted.is_blocked
+            && !flight.is_lost()
             && self.has_vacancy(1, &|label| label.wanted.flight.face.kind == flight.face.kind)
             && self.has_vacancy(ASIDES_MAX, &|label| label.wanted.is_minor())
             && self.has_vacancy(self.limit(LABELS_MAX), &|_| true);
