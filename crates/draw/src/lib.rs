@@ -22,3 +22,4 @@ pub mod snippet;
 pub mod stage;
 pub mod text_export;
 pub mod tree;
+pub mod widths;

@@ -10,6 +10,7 @@ use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Insets, Point, Rect};
 use crate::stage::primitives::measures::HAIR;
+use crate::widths::{COLUMN_MAX, PHONE_MAX};
 use netsplit_sim::{Block, CardId};
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.
@@ -18,8 +19,6 @@ const MARGIN_WIDE: f64 = 20.0;
 /// The width that pictures for a phone are designed for. A narrower stage, such as an embed between the margins
 /// of its page, gives up its own margin and then narrows the cards further.
 const PHONE_ROOM: f64 = 374.0;
-/// A stage that is narrower than this, in CSS pixels, counts as a phone's.
-const PHONE_MAX: f64 = 700.0;
 /// The largest scale on a screen and on a projector.
 const SCREEN_SCALE_MAX: f64 = 1.4;
 const PROJECTOR_SCALE_MAX: f64 = 2.2;
@@ -58,8 +57,6 @@ const STRIP_PHONE: f64 = 40.0;
 /// The height for which a figure's arrangement is chosen, in outline, with cards, and with cards on a phone, in CSS
 /// pixels. An arrangement that fits a low stage fits any higher one.
 const FIGURE_HEIGHTS: [f64; 3] = [260.0, 310.0, 508.0];
-/// A figure that is narrower than this, in CSS pixels, is on a phone.
-const FIGURE_PHONE_MAX: f64 = 480.0;
 /// With more given logs than this on a stage that is narrower than this, in CSS pixels, cards show only their ends.
 const WHOLE_LOGS_MAX: usize = 5;
 const WHOLE_LOGS_STAGE_MIN: f64 = 900.0;
@@ -242,7 +239,7 @@ impl LayoutRequest {
     /// Lays out a picture whose cards can't move. The strip for the sides' headings is always there, so that a
     /// partition moves nothing, unless it would cost detail.
     fn arrange_below_strip(&self) -> Layout {
-        let strip = if self.viewport.size.0 < PHONE_MAX { STRIP_PHONE } else { STRIP_WIDE };
+        let strip = if self.viewport.size.0 < COLUMN_MAX { STRIP_PHONE } else { STRIP_WIDE };
         let (roomy, _) = Search { request: self, home: None, strip }.run();
         if roomy.detail == Detail::Full {
             return roomy;
@@ -265,7 +262,7 @@ impl LayoutRequest {
         // Discs need less width than cards, so a figure in outline can keep its margin.
         let least = if self.is_figure && self.is_outline { MARGIN_PHONE } else { 2.0 };
         let on_phone = within((width - PHONE_ROOM) / 2.0, least, MARGIN_PHONE);
-        let margin = if width < PHONE_MAX { on_phone } else { MARGIN_WIDE };
+        let margin = if width < COLUMN_MAX { on_phone } else { MARGIN_WIDE };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
 }
@@ -348,7 +345,7 @@ impl Search<'_> {
         if !request.is_figure || request.is_presenting || self.home.is_some() {
             return None;
         }
-        let is_on_phone = request.viewport.size.0 < FIGURE_PHONE_MAX;
+        let is_on_phone = request.viewport.size.0 < PHONE_MAX;
         let mut usual = request.clone();
         usual.viewport.size.1 =
             FIGURE_HEIGHTS[if request.is_outline { 0 } else { 1 + usize::from(is_on_phone) }];

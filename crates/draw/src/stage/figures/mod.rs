@@ -25,13 +25,12 @@ use super::layout::{Extent, Layout};
 use super::primitives::geometry::Rect;
 use super::primitives::shape::Shapes;
 use super::route::Route;
+use crate::widths::PHONE_MAX;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Figure, MessageRecord, Picture};
 use netsplit_text::{t, tr};
 
-/// On a stage that is narrower than this, a chart makes do with a share of its usual least height, so that the
-/// cards can keep their subjects.
-const PHONE_MAX: f64 = 480.0;
+/// On a phone, a chart makes do with this share of its usual least height, so that the cards can keep their subjects.
 const PHONE_SHARE: f64 = 0.78;
 
 /// Returns the least room that a figure needs, and the most that it can use. It must depend only on the

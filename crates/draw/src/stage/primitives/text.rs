@@ -37,8 +37,8 @@ impl Font {
         match self {
             Font::Small | Font::SmallBold => 12.0,
             Font::Body | Font::Bold => 13.0,
-            Font::Name => 15.0,
-            Font::Large => 17.0,
+            Font::Name => 14.0,
+            Font::Large => 16.0,
         }
     }
 

@@ -7,6 +7,7 @@ use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, Style};
 use crate::stage::primitives::text::{CONDENSED, Font};
+use crate::widths::PHONE_MAX;
 use netsplit_sim::{Finger, FingerTable, Note};
 use netsplit_text::t;
 
@@ -23,8 +24,6 @@ const HEADINGS: f64 = 80.0;
 const NARROW_COLUMN: f64 = 28.0;
 /// The padding at the table's sides.
 const INSET: f64 = 10.0;
-/// On a narrower stage, the table runs across.
-const PHONE_MAX: f64 = 600.0;
 
 pub fn extent(stage_width: f64) -> Extent {
     let size = if stage_width < PHONE_MAX {
