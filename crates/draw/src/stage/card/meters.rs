@@ -23,9 +23,9 @@ const PIECE_MIN: f64 = 5.0;
 const FULL: f64 = 1000.0;
 
 pub fn gauge(out: &mut Shapes, gauge: &Gauge, rect: Rect, time: f64) {
-    let label = Font::Small.fitted(&gauge.label, rect.width * LABEL_SHARE);
+    let end = Point::new(rect.right(), rect.middle().y);
     let used =
-        out.text(&label, Point::new(rect.right(), rect.middle().y), Align::End, Font::Small, ("muted", ""));
+        out.text_within(&gauge.label, rect.width * LABEL_SHARE, end, Align::End, Font::Small, ("muted", ""));
     let width = rect.width - if used > 0.0 { used + GAP + HAIR } else { 0.0 };
     let share = gauge.running.map_or(f64::from(gauge.filled) / FULL, |(from, to)| {
         (time - from as f64) / to.saturating_sub(from).max(1) as f64

@@ -165,10 +165,13 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
     ) + SPACER;
     // A large value can stand alone, which looks better than the stump of a name.
     let is_squeezed = row.is_large && name_width * CONDENSED > right - left + cells::ROUNDING;
-    let name = if is_squeezed { "" } else { row.name.as_str() };
+    // So can a single cell, which would otherwise be cut short.
+    let least = name_width + SPACER + cells::line_width(&row.cells) * CONDENSED + GAP;
+    let hides_cell = row.cells.len() == 1 && row.value.is_empty() && least > right - left;
+    let name = if is_squeezed || hides_cell { "" } else { row.name.as_str() };
     let style = if row.is_large || !row.cells.is_empty() { "" } else { "muted" };
     // A padlock or a single cell can stand in for the name.
-    if !(row.name.is_empty() && (row.is_locked || row.cells.len() == 1)) {
+    if !(name.is_empty() && (row.is_locked || row.cells.len() == 1)) {
         left += out
             .text_within(name, right - left, Point::new(left, y), Align::Start, name_font, (style, ""))
             .max(NAME_WIDTH)
@@ -182,7 +185,8 @@ fn row(out: &mut Shapes, row: &Row, rect: Rect, has_changed: bool) {
 /// they are only counted unless they all fit.
 fn row_cells(out: &mut Shapes, row: &Row, rect: Rect) {
     let count = row.cells.len() as u64;
-    if count < 2 || row.value.is_empty() || cells::line_width(&row.cells) <= rect.width + cells::ROUNDING {
+    let can_show_some = row.value.is_empty() && rect.width >= 2.0 * cells::CELL_HEIGHT;
+    if count < 2 || can_show_some || cells::line_width(&row.cells) <= rect.width + cells::ROUNDING {
         return cells::flow(out, &row.cells, rect);
     }
     let items = tn!(count, "{n} item", "{n} items");

@@ -65,6 +65,7 @@ pub fn draw(
     }
     let rivals = rivals.and_then(|rivals| Some((rivals, upper_first(rivals.blocks, &places)?)));
     let mut taken: Vec<Rect> = places.iter().flatten().copied().collect();
+    taken.extend(cx.layout.islands.iter().map(|island| island.heading));
     for (nth, node, place) in shown() {
         let note = contents.iter().find(|(block, _)| *block as usize == nth).map(|(_, note)| note);
         let letter = match rivals {

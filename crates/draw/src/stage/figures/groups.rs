@@ -72,7 +72,7 @@ fn label(out: &mut Shapes, group: &Group, rect: Rect, layout: &Layout) {
     if let Some(first) = inside.next().filter(|_| layout.flow == Some(Axis::Column))
         && at.x + width + 6.0 > first.middle().x
         && width + 24.0 < first.width
-        && inside.next().is_some()
+        && inside.next().is_some_and(|second| second.at.x > first.right())
     {
         at.x = (first.right() + 4.0 - width / 2.0).min(layout.size.0 - width - HAIR);
     }

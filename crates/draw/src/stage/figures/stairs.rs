@@ -19,8 +19,8 @@ use netsplit_sim::{
 /// How many of the latest messages are searched for arrows.
 const MESSAGES_READ: usize = 400;
 /// The places at which a label can stand, best first: a share of its arrow, and px to the right of that.
-const LABEL_PLACES: [(f64, f64); 7] =
-    [(0.7, 0.0), (0.5, 0.0), (0.36, 0.0), (0.5, 26.0), (0.22, 0.0), (0.62, 0.0), (0.12, 0.0)];
+const LABEL_PLACES: [(f64, f64); 8] =
+    [(0.7, 0.0), (0.5, 0.0), (0.36, 0.0), (0.5, 26.0), (0.22, 0.0), (0.62, 0.0), (0.12, 0.0), (0.2, 14.0)];
 /// How far an arrow is pulled towards the corner between its ends.
 const BEND: f64 = 0.8;
 
@@ -93,8 +93,8 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
             |area: &Rect| area.distance_to(tip) > SPACE && !area.inflated(HAIR).overlaps_any(&taken);
         // Rising arrows to one card meet early, so a label near their end could belong to any of them.
         let places = LABEL_PLACES.into_iter().skip(usize::from(tip.y < route.at(0.0).y));
-        // To the right of a reply run the requests.
-        let places = places.filter(|(_, right)| *right == 0.0 || message.style.form == MessageRole::Request);
+        // Further to the right of a reply run the requests.
+        let places = places.filter(|(_, right)| *right < SPACE || message.style.form == MessageRole::Request);
         if let Some(area) = places.map(area).find(is_free) {
             pill(&mut labels, &text, area, Some(tone));
             labelled = nth;

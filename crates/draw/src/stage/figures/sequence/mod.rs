@@ -188,6 +188,8 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
             None => captions.push((caption, area)),
         }
     }
+    // Below low cards, a caption would reach into the next figure.
+    words.taken.extend(words.layout.figures.iter().map(|(_, area)| *area).filter(|area| area.at.y > bottom));
     for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
         let lines = Font::Small.two_lines(caption, area.width.max(CAPTION_MIN));
         let place = plate_area(&lines, Point::new(area.middle().x, bottom + SPACE + PADDING));
