@@ -3,9 +3,9 @@
 use super::LayoutRequest;
 use super::ring::{Ring, RingShape};
 use super::tree::{Options, Tree};
-use crate::stage::layout::{Detail, Extent, GROUP_LABEL_HEIGHT, GROUP_PADDING, Island, Layout};
+use crate::stage::layout::{Detail, Extent, GROUP_LABEL_HEIGHT, GROUP_PADDING, Island, Layout, Spot};
 use crate::stage::primitives::geometry::{Point, Rect, cheapest};
-use crate::stage::primitives::measures::{PADDING, SPACE};
+use crate::stage::primitives::measures::{GAP, PADDING, SPACE, TAP_TARGET};
 use netsplit_sim::{Axis, CardId, RingPlaces, Spacing};
 
 /// The room that a picture leaves around itself when it spreads out, for labels, in px.
@@ -13,6 +13,9 @@ const RESERVE: f64 = 72.0;
 /// The most that spare room adds to an open gap and to a tight one, in px.
 const EXTRA_GAP_OPEN: f64 = 90.0;
 const EXTRA_GAP_TIGHT: f64 = 56.0;
+/// The least that an open gap can be on a phone, and the least for a tight one, in px.
+const PHONE_GAP_OPEN: f64 = 20.0;
+const PHONE_GAP_TIGHT: f64 = 4.0;
 /// How much larger than it has to be a group can get, in px.
 const GROUP_AIR: Point = Point::new(8.0, 4.0);
 /// The share of the stage's width that a group can insist on for its heading.
@@ -75,12 +78,42 @@ pub fn island_size(contents: Point, axis: Axis) -> Point {
 
 impl Flow<'_> {
     fn card_size(&self, card: CardId) -> Point {
-        self.request.cards[card.index()].room(self.options.detail, self.widen(card))
+        self.spot(card, Point::default(), self.widen(card)).room.size()
+    }
+
+    fn spot(&self, card: CardId, middle: Point, widen: f64) -> Spot {
+        let size = self.request.cards[card.index()].with_height(self.least_height(), self.options.is_low);
+        size.spot(middle, self.options.detail, widen)
+    }
+
+    pub fn least_height(&self) -> f64 {
+        let is_given_up = self.options.is_low && self.options.detail.is_cramped();
+        if self.request.is_on_phone() && !is_given_up { TAP_TARGET } else { 0.0 }
+    }
+
+    /// Returns the room that a group leaves at its sides and bottom, and at the top for its label.
+    fn group_padding(&self) -> (f64, f64) {
+        let saved = if self.request.is_on_phone() { GAP } else { 0.0 };
+        (GROUP_PADDING - saved, GROUP_LABEL_HEIGHT - saved)
+    }
+
+    /// Returns how much larger a group is than its contents.
+    pub fn group_border(&self) -> Point {
+        let (side, top) = self.group_padding();
+        Point::new(2.0 * side, top + side)
     }
 
     fn widen(&self, card: CardId) -> f64 {
         let widen = self.options.widen;
         if self.request.cards[card.index()].has_log() { widen } else { widen.min(WIDEN_MAX) }
+    }
+
+    /// Returns the factor up to which a card grows into free room. On a phone, all cards are narrowed for the sake of
+    /// the fullest row, and the others get their width back.
+    fn widest(&self, card: CardId) -> f64 {
+        let size = &self.request.cards[card.index()];
+        let preferred = size.preferred_widen(self.options.detail).filter(|_| self.request.is_on_phone());
+        self.widen(card).max(preferred.unwrap_or(0.0))
     }
 
     /// Returns the smallest and the largest gap between the trees of a line.
@@ -96,7 +129,7 @@ impl Flow<'_> {
     }
 
     pub fn usual_gap(&self, axis: Axis, spacing: Spacing) -> (f64, f64) {
-        match (spacing, axis) {
+        let (least, most) = match (spacing, axis) {
             (Spacing::Tight, Axis::Column) if self.options.detail == Detail::Line => (3.0, 16.0),
             (Spacing::Open, Axis::Row) if self.options.detail == Detail::Line => (5.0, 120.0),
             (Spacing::Tight, _) if self.options.detail.is_cramped() => (5.0, 16.0),
@@ -106,18 +139,23 @@ impl Flow<'_> {
             (Spacing::Open, Axis::Column) if self.options.detail == Detail::Outline => (6.0, 84.0),
             (Spacing::Open, Axis::Row) => (26.0, 170.0),
             (Spacing::Open, Axis::Column) => (30.0, 84.0),
-        }
+        };
+        let on_phone = if spacing == Spacing::Open { PHONE_GAP_OPEN } else { PHONE_GAP_TIGHT };
+        (if self.request.is_on_phone() { on_phone.min(least) } else { least }, most)
     }
 
     fn ring(&self, cards: &[CardId], places: &RingPlaces, shape: RingShape) -> Ring {
         let sizes = cards.iter().map(|card| self.card_size(*card));
         let largest = sizes.fold(Point::default(), Point::max);
-        Ring::new(largest, cards.len(), places, shape, self.options.detail, self.home.is_some())
+        Ring::new(largest, cards.len(), places, shape, self)
     }
 
     pub fn extent(&self, tree: &Tree) -> Extent {
         match tree {
-            Tree::Card(card) => Extent { min: self.card_size(*card), max: self.card_size(*card) },
+            Tree::Card(card) => {
+                let min = self.card_size(*card);
+                Extent { min, max: Point::new(min.x * (self.widest(*card) / self.widen(*card)), min.y) }
+            }
             Tree::Space(size) => Extent { min: *size, max: *size },
             Tree::Figure(figure) => {
                 self.request.figures[usize::from(*figure)].extents[usize::from(self.request.is_presenting)]
@@ -125,12 +163,12 @@ impl Flow<'_> {
             Tree::Ring { cards, places, shape, .. } => self.ring(cards, places, *shape).extent(),
             Tree::Group(group, inner) => {
                 let inner = self.extent(inner);
-                let side = GROUP_PADDING;
-                let top = GROUP_LABEL_HEIGHT;
-                let padding = Point::new(2.0 * side, top + side);
+                let padding = self.group_border();
                 let heading = self.request.heading_widths.get(usize::from(*group)).copied().unwrap_or(0.0);
                 // On a phone, a long heading mustn't cost the nodes their discs.
                 let least = heading.min(self.request.viewport.size.0 * HEADING_SHARE);
+                let has_long_heading = self.request.is_on_phone() && self.request.headings.contains(group);
+                let heading = if has_long_heading { self.request.viewport.size.0 } else { heading };
                 Extent {
                     min: (inner.min + padding).max(Point::new(least, 0.0)),
                     max: (inner.max + padding + GROUP_AIR).max(Point::new(heading, 0.0)),
@@ -170,7 +208,10 @@ impl Flow<'_> {
         let size = room.size().min(extent.max).max(extent.min);
         let rect = Rect::around(room.middle(), size.x, size.y);
         match tree {
-            Tree::Card(card) => self.place_card(*card, rect.middle(), out),
+            Tree::Card(card) => {
+                let widen = self.widen(*card) * (libm::floor(size.x) / extent.min.x).max(1.0);
+                out.spots[card.index()] = self.spot(*card, rect.middle(), widen);
+            }
             Tree::Space(_) => {}
             Tree::Figure(figure) => out.figures.push((*figure, rect)),
             Tree::Group(group, inner) => self.place_group(*group, inner, rect, out),
@@ -180,7 +221,7 @@ impl Flow<'_> {
                 let (ellipse, middles) = self.ring(cards, places, *shape).place(rect);
                 let turn = self.least_turn(cards, &middles);
                 for (card, middle) in cards.iter().cycle().skip(turn).zip(middles) {
-                    self.place_card(*card, middle, out);
+                    out.spots[card.index()] = self.spot(*card, middle, self.widen(*card));
                 }
                 out.ellipse = ellipse;
                 out.ring.clone_from(cards);
@@ -237,14 +278,8 @@ impl Flow<'_> {
         }
     }
 
-    fn place_card(&self, card: CardId, middle: Point, out: &mut Layout) {
-        let size = &self.request.cards[card.index()];
-        out.spots[card.index()] = size.spot(middle, self.options.detail, self.widen(card));
-    }
-
     fn place_group(&self, group: u16, inner: &Tree, rect: Rect, out: &mut Layout) {
-        let side = GROUP_PADDING;
-        let top = GROUP_LABEL_HEIGHT;
+        let (side, top) = self.group_padding();
         out.groups.push((group, rect));
         let inside =
             Rect::new(rect.at.x + side, rect.at.y + top, rect.width - 2.0 * side, rect.height - top - side);

@@ -4,7 +4,7 @@
 use super::flow::{Flow, along, gutter, island_size};
 use super::tree::{Selection, Tree, Variant};
 use super::{FigureRole, LayoutRequest};
-use crate::stage::layout::{Detail, GROUP_LABEL_HEIGHT, GROUP_PADDING, Layout};
+use crate::stage::layout::{Detail, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
 use netsplit_sim::{Axis, Block, CardId, Spacing, float_sort_key, sorted_indices};
 
@@ -37,9 +37,7 @@ impl Splitter<'_> {
     /// Returns the best ways to fill each of the `rooms`. If nothing fits, those that come closest are among them.
     pub fn variants(&self, rooms: &[Point]) -> Vec<Variant> {
         let caption = self.caption();
-        let border = caption.map_or(Point::default(), |_| {
-            Point::new(2.0 * GROUP_PADDING, GROUP_PADDING + GROUP_LABEL_HEIGHT)
-        });
+        let border = caption.map_or(Point::default(), |_| self.flow.group_border());
         let rests = self.rests();
         let mut all = Vec::new();
         for axis in [Axis::Row, Axis::Column] {

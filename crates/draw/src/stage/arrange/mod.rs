@@ -20,6 +20,7 @@ use super::figures::groups::heading_width;
 use super::layout::{Extent, LEGEND_HEIGHT};
 use crate::stage::primitives::geometry::{Insets, Point};
 use crate::stage::primitives::measures::PADDING;
+use crate::widths::PHONE_MAX;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Block, CardId, Figure, Group, NodeId, Picture, SortedMap};
 
@@ -222,6 +223,11 @@ impl LayoutRequest {
             }
         }
         LayoutRequest { islands, nodes: moment.frame.nodes.len(), ..whole }
+    }
+
+    /// Returns whether the cards can stand closer together than usual, and have to be high enough for a finger.
+    fn is_on_phone(&self) -> bool {
+        self.viewport.size.0 < PHONE_MAX && !self.is_outline
     }
 
     fn is_site(&self, group: u16) -> bool {

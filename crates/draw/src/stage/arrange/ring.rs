@@ -1,9 +1,10 @@
 //! Rings of cards: the smallest ellipse on which they don't touch, and their places on it.
 
+use super::flow::Flow;
 use crate::stage::layout::ring_scale::RingScale;
 use crate::stage::layout::{Detail, Extent};
 use crate::stage::primitives::geometry::{Point, Rect, length, point_at};
-use netsplit_sim::RingPlaces;
+use netsplit_sim::{Axis, RingPlaces, Spacing};
 use std::sync::OnceLock;
 
 /// The number of straight segments that approximate an ellipse.
@@ -108,14 +109,9 @@ pub struct Ring {
 }
 
 impl Ring {
-    pub fn new(
-        card: Point,
-        count: usize,
-        places: &RingPlaces,
-        shape: RingShape,
-        detail: Detail,
-        is_on_island: bool,
-    ) -> Self {
+    pub fn new(card: Point, count: usize, places: &RingPlaces, shape: RingShape, flow: &Flow) -> Self {
+        let detail = flow.options.detail;
+        let is_on_island = flow.home.is_some();
         let unit = Rect::around(Point::default(), 2.0, 2.0);
         let (points, is_circle) = match places {
             RingPlaces::Free => (shape.places(count), false),
@@ -131,10 +127,11 @@ impl Ring {
             _ if is_airy => Point::new(96.0, 50.0),
             _ if is_circle && is_on_island => Point::new(20.0, 12.0),
             Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => {
-                Point::new(26.0, 6.0)
+                Point::new(flow.usual_gap(Axis::Row, Spacing::Open).0, 6.0)
             }
             Detail::Line if !is_circle => Point::new(20.0, 4.0),
             Detail::Line | Detail::Speck => Point::new(1.0, 1.0),
+            _ if flow.request.is_on_phone() => Point::new(2.0, 2.0),
             _ => Point::new(5.0, 4.0),
         };
         let need = card + gap;
@@ -197,9 +194,11 @@ impl Ring {
     /// Returns the ellipse that fills `rect`, and the middle of each card on it.
     pub fn place(&self, rect: Rect) -> (Rect, Vec<Point>) {
         let span = self.span();
-        let radius = |room: f64, span: f64| if span < 1e-6 { 0.0 } else { room / span };
-        let x = radius(rect.width - self.card.x, span.width);
-        let y = radius(rect.height - self.card.y, span.height);
+        // The ellipse through cards in a straight line is as thick as they are.
+        let radius =
+            |room: f64, card: f64, span: f64| if span < 1e-6 { card / 2.0 } else { (room - card) / span };
+        let x = radius(rect.width, self.card.x, span.width);
+        let y = radius(rect.height, self.card.y, span.height);
         let (x, y) =
             if self.is_circle { (x.min(y * self.stretch_max), y.min(x * self.stretch_max)) } else { (x, y) };
         let stretched = |point: Point| Point::new(point.x * x, point.y * y);

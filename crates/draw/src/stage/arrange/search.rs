@@ -42,8 +42,8 @@ const SHRUNK_SCALES: [f64; 5] = [0.9, 0.8, 0.7, 0.6, 0.5];
 const STEPPED_DOWN_SCALES: [f64; 3] = [1.0, 0.9, 0.82];
 /// Only a picture that would be cut off shrinks further than this.
 const LEGIBLE_SCALE: f64 = 0.7;
-/// The factors by which cards can be narrowed or widened.
-const NARROW: [f64; 3] = [1.0, 0.85, 0.79];
+/// The factors by which cards can be narrowed or widened. Only a phone's compact cards are narrowed by the last.
+const NARROW: [f64; 4] = [1.0, 0.85, 0.79, 0.7];
 const WIDE: [f64; 3] = [1.3, 1.2, 1.1];
 /// Cards of one line can be much narrower, and much wider if they hold a log.
 const NARROW_LINES: [f64; 3] = [1.0, 0.85, 0.7];
@@ -150,10 +150,15 @@ impl LayoutRequest {
             let mut later = (arrangement..self.arrangements.len()).map(|nth| tight.divide(&home, nth));
             best = later.find(is_better).unwrap_or(best);
         }
-        // On a large stage, the groups are worth the cards' secondary rows, but not a projector's large text.
+        // On a large stage, the groups are worth the cards' secondary rows, but not a projector's large text. On a phone,
+        // they are worth anything but the subject.
         let (width, height) = self.viewport.size;
         let is_large = width >= LARGE_STAGE.0 && height >= LARGE_STAGE.1;
-        let is_affordable = grouped.detail <= best.detail || is_large && grouped.detail == Detail::Compact;
+        let is_affordable = grouped.detail <= best.detail
+            || is_large && grouped.detail == Detail::Compact
+            || self.is_on_phone()
+                && grouped.detail.shows_subject()
+                && grouped.least_height >= best.least_height;
         let loses_nothing =
             grouped.figures.len() >= best.figures.len() && (is_legible || grouped.scale >= best.scale);
         if is_affordable && loses_nothing { grouped } else { best }
@@ -284,6 +289,7 @@ impl Search<'_> {
         layout.size = (layout.size.0 / scale, layout.size.1 / scale);
         layout.scale = scale;
         layout.detail = best.options.detail;
+        layout.least_height = self.flow(best.options).least_height();
         layout.flow = match request.arrangements[best.arrangement] {
             Block::Line(axis, ..) => Some(axis).filter(|_| request.has_curved_links),
             _ => None,
@@ -335,6 +341,8 @@ impl Search<'_> {
             () if self.request.viewport.big => PROJECTOR_SCALE_MAX,
             // Larger text would leave room for fewer entries.
             () if self.first_level() > 0 => 1.0,
+            // A phone's gaps are narrow, so its spare room goes to them.
+            () if self.request.is_on_phone() => 1.0,
             () => SCREEN_SCALE_MAX,
         }
     }
@@ -352,7 +360,8 @@ impl Search<'_> {
         let model = Search { request: &usual, ..*self }.best()?;
         let levels = if request.is_outline { &OUTLINES[..1] } else { &LEVELS[self.first_level()..3] };
         let is_same = |it: &Candidate| it.fit >= 1.0 && it.tree == model.tree;
-        levels.iter().find_map(|level| self.candidates(*level).into_iter().find(is_same))
+        let same = |level: Level, is_low: bool| self.candidates(level, is_low).into_iter().find(is_same);
+        levels.iter().find_map(|level| same(*level, false).or_else(|| same(*level, true)))
     }
 
     /// Returns the index of the most detailed of the [`LEVELS`] to try. Only lines have room for many whole logs.
@@ -397,26 +406,38 @@ impl Search<'_> {
         let score = |it: &Candidate| {
             if scale > 0.0 { it.fit.min(self.scale_max() * AIR) * it.liking } else { it.fit }
         };
-        let fitting = self.candidates(level).into_iter().filter(|it| it.fit >= scale);
-        fitting.rev().max_by(|a, b| score(a).total_cmp(&score(b)))
+        let best = |is_low: bool| {
+            let fitting = self.candidates(level, is_low).into_iter().filter(|it| it.fit >= scale);
+            fitting.rev().max_by(|a, b| score(a).total_cmp(&score(b)))
+        };
+        // People make way as soon as messages are short of room, but lines only if nothing else fits.
+        match best(false) {
+            Some(tall) if tall.fit >= AIR || level.0.is_cramped() => Some(tall),
+            Some(tall) => best(true).filter(|low| score(low) >= score(&tall)).or(Some(tall)),
+            None => best(true),
+        }
     }
 
-    fn candidates(&self, (detail, has_charts): Level) -> Vec<Candidate> {
+    fn candidates(&self, (detail, has_charts): Level, is_low: bool) -> Vec<Candidate> {
         let is_repeat =
             !has_charts && detail.shows_figures() && !self.request.figures.iter().any(|it| it.is_chart);
-        if is_repeat && !self.request.is_outline {
+        let is_on_phone = self.request.is_on_phone();
+        let can_be_low =
+            is_on_phone && (detail.is_cramped() || self.request.cards.iter().any(CardSize::has_bubble));
+        if is_repeat && !self.request.is_outline || is_low && !can_be_low {
             return Vec::new();
         }
         let room = self.request.room();
-        let is_tight = room.width < PHONE_ROOM;
         let widths = match detail {
             Detail::Line => &NARROW_LINES[..],
-            _ if is_tight => &NARROW[..],
+            Detail::Dot | Detail::Speck => &NARROW[..1],
+            Detail::Compact if is_on_phone => &NARROW[..],
+            _ if is_on_phone || room.width < PHONE_ROOM => &NARROW[..3],
             _ => &NARROW[..2],
         };
         let mut all = Vec::new();
         for &widen in widths {
-            let options = Options { detail, widen, has_charts };
+            let options = Options { detail, widen, has_charts, is_low };
             for (arrangement, Variant { tree, liking }) in self.variants(options) {
                 let size = self.flow(options).extent(&tree).min;
                 let height = size.y + self.strip;

@@ -18,6 +18,8 @@ const GRID_COLUMNS_MAX: usize = 8;
 /// How much one column is liked instead of a ring, for low cards whose logs then line up.
 const ALIGNED_LOGS_LIKING: f64 = 1.6;
 const STACK_LIKING: f64 = 0.7;
+/// How much a phone likes cards that leave their ring's band. It would rather narrow them.
+const OFF_BAND_LIKING: f64 = 0.5;
 
 /// The choices that apply to all cards of a layout.
 #[derive(Clone, Copy, Debug)]
@@ -26,6 +28,8 @@ pub struct Options {
     /// The factor on each card's preferred width.
     pub widen: f64,
     pub has_charts: bool,
+    /// Whether a phone saves height: people have their bubbles beside them, and lines are too low for a finger.
+    pub is_low: bool,
 }
 
 /// A [`Block`] in which every choice has been made.
@@ -133,8 +137,13 @@ impl<'a> Selection<'a> {
         // A figure might follow the ellipse.
         let has_figures = !self.request.figures.is_empty();
         let count = RingShape::ALL.len() - usize::from(cards.len() != 5 || has_figures);
-        let mut shapes: Vec<_> =
-            RingShape::ALL[..count].iter().map(|(it, liking)| (Some(*it), *liking)).collect();
+        let has_band =
+            self.request.is_on_phone() && self.request.figures.iter().any(|it| it.role == FigureRole::Ring);
+        let liked = |(shape, liking): &(RingShape, f64)| {
+            let leaves_band = has_band && !matches!(shape, RingShape::Ellipse(_));
+            (Some(*shape), if leaves_band { liking * OFF_BAND_LIKING } else { *liking })
+        };
+        let mut shapes: Vec<_> = RingShape::ALL[..count].iter().map(liked).collect();
         if self.options.detail == Detail::Line && !has_figures {
             let has_logs = cards.iter().all(|card| self.request.cards[card.index()].has_log());
             shapes.push((None, if has_logs { ALIGNED_LOGS_LIKING } else { STACK_LIKING }));
@@ -174,7 +183,8 @@ impl<'a> Selection<'a> {
                 let figure = figure.filter(|figure| (self.keeps_figure)(*figure));
                 let places = match figure {
                     _ if !is_split => places_of_shown(places, shown),
-                    // The ring that is drawn on an island has gaps where the other sides' cards were.
+                    _ if self.request.is_on_phone() => RingPlaces::Free,
+                    // The ring that is drawn on an island has gaps where the other sides' cards were, except on a phone.
                     Some(_) => places_of_shown(&even_places(cards.len()), shown),
                     None => RingPlaces::Free,
                 };

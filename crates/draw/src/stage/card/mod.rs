@@ -262,7 +262,8 @@ impl CardDrawing {
                 let at = Point::new(rect.right(), rect.middle().y);
                 let room = Font::Small.width(&rest) * CONDENSED;
                 rect.width -=
-                    self.contents.text_within(&rest, room, at, Align::End, Font::Small, ("muted", "")) + GAP;
+                    self.contents.text_within(&rest, room, at, Align::End, Font::Small, ("muted", ""))
+                        + 3.0 * GAP;
             }
             let part = &*size::at_detail(&card.parts[nth], detail);
             let earlier = cx.earlier.and_then(|earlier| earlier.parts.get(nth));
@@ -277,9 +278,8 @@ impl CardDrawing {
     fn footer(&mut self, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
         let height = size::footer_height(card, detail);
         let Some(footer) = card.footer.as_ref().filter(|_| height > 0.0) else { return };
-        let width = if card.queue.is_some() { self.body.width } else { room.width };
-        let rect =
-            Rect::around(Point::new(self.body.width / 2.0, room.bottom() - height / 2.0), width, height);
+        let above = if card.queue.is_some() { self.outline() } else { room };
+        let rect = Rect::new(above.at.x, room.bottom() - height, above.width, height);
         self.parts.extend((!footer.is_blank()).then_some((card.parts.len(), rect)));
         match footer {
             Part::Note(note) => {

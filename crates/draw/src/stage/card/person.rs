@@ -1,7 +1,7 @@
 //! Clients, drawn as people with a speech bubble.
 
 use super::line_size::{SMALL_FIGURE, name_font};
-use super::size::{BUBBLE, PERSON_HEIGHT, shown_parts};
+use super::size::{BUBBLE, PERSON_HEIGHT, is_low_person, shown_parts};
 use super::{CardContext, CardDrawing, ICON_SCALE, bubble, clock_room};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -25,6 +25,24 @@ const RING: f64 = 6.0;
 
 /// Draws a person. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
+    let outline = out.outline();
+    let is_low = is_low_person(outline, detail);
+    if is_low {
+        draw_small(out, card, Rect::new(outline.width, 0.0, room.width - outline.width, outline.height), cx);
+    } else {
+        draw_large(out, card, cx);
+    }
+    let clock = clock_room::below_person(card.clock_entries, room.width, detail);
+    out.clock = Rect::new(room.at.x, outline.height, room.width, clock).widened(GAP);
+    let below = Rect::new(room.at.x, outline.height + clock + HAIR, room.width, 0.0);
+    out.parts(card, shown_parts(card, detail), below, detail, cx);
+    out.footer(card, room, detail, cx);
+    if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header && !is_low) {
+        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room }, cx);
+    }
+}
+
+fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let middle = Point::new(out.outline().middle().x, FIGURE_MIDDLE);
     figure(out, card, middle, 1.0);
     out.place_timeout(card, middle + Point::new(-SIGN.x, SIGN.y), RING);
@@ -33,14 +51,6 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     }
     let name = Point::new(middle.x, PERSON_HEIGHT - PADDING);
     out.contents.text(&card.title, name, Align::Middle, Font::Bold, ("halo", ""));
-    let clock = clock_room::below_person(card.clock_entries, room.width, detail);
-    out.clock = Rect::new(room.at.x, PERSON_HEIGHT, room.width, clock).widened(GAP);
-    let below = Rect::new(room.at.x, PERSON_HEIGHT + clock + HAIR, room.width, 0.0);
-    out.parts(card, shown_parts(card, detail), below, detail, cx);
-    out.footer(card, room, detail, cx);
-    if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header) {
-        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room }, cx);
-    }
 }
 
 /// Draws a person for a line, with the bubble in `beside`.

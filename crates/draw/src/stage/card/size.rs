@@ -4,7 +4,7 @@ use super::cells::{CELL_HEIGHT, clock_line_height, clock_lines};
 use super::{clock_room, line_size, log, outline};
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Point, Rect};
-use crate::stage::primitives::measures::{GAP, HAIR};
+use crate::stage::primitives::measures::{GAP, HAIR, TAP_TARGET};
 use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Card, CardForm, Part, Picture};
 use std::borrow::Cow;
@@ -105,6 +105,12 @@ pub fn is_person(form: CardForm) -> bool {
     matches!(form, CardForm::Person | CardForm::Crowd)
 }
 
+/// Returns whether a person with this body is small, and has the bubble beside the name, although there is room
+/// for more than a line.
+pub fn is_low_person(body: Rect, detail: Detail) -> bool {
+    detail < Detail::Line && body.height < PERSON_HEIGHT
+}
+
 /// Returns the parts of a card that have room at a level of detail.
 fn reserved_parts(card: &Card, detail: Detail) -> Range<usize> {
     match detail {
@@ -124,10 +130,15 @@ pub fn shown_parts(card: &Card, detail: Detail) -> Range<usize> {
 
 /// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
 /// and lines to a person end at the speech bubble or below the parts.
-pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
+pub fn fitted(card: &Card, spot: Spot, detail: Detail, least_height: f64) -> Spot {
     let shown = shown_parts(card, detail);
     let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
     match card.form {
+        form if is_person(form) && is_low_person(spot.body, detail) => {
+            let clock = clock_room::below_person(card.clock_entries, spot.room.width, detail);
+            let height = spot.body.height + clock + parts_height(card, shown, detail);
+            Spot { port: Rect { height, ..if is_speaking { spot.room } else { spot.body } }, ..spot }
+        }
         form if is_person(form) && detail == Detail::Line => {
             Spot { port: if is_speaking || !shown.is_empty() { spot.room } else { spot.body }, ..spot }
         }
@@ -142,7 +153,7 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
             let blank = parts_height(card, shown.end..reserved_parts(card, detail).end, detail);
             let clock = clock_room::height(card.clock_entries, spot.body.width, detail);
             let height = if shown.is_empty() { HEADER + clock } else { spot.body.height - blank };
-            let body = Rect { height, ..spot.body };
+            let body = Rect { height: height.max(least_height), ..spot.body };
             Spot { body, port: body, ..spot }
         }
         _ => spot,
@@ -153,7 +164,7 @@ pub fn fitted(card: &Card, spot: Spot, detail: Detail) -> Spot {
 pub fn fitted_layout(layout: &Layout, picture: &Picture) -> Layout {
     let mut layout = layout.clone();
     for (spot, card) in layout.spots.iter_mut().zip(&picture.cards) {
-        *spot = fitted(card, *spot, layout.detail);
+        *spot = fitted(card, *spot, layout.detail, layout.least_height);
     }
     layout
 }
@@ -171,6 +182,7 @@ pub fn footer_height(card: &Card, detail: Detail) -> f64 {
 
 /// The measurements of a card that its layout depends on.
 #[derive(Clone, Copy, Debug, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct CardSize {
     form: CardForm,
     width: f64,
@@ -180,6 +192,9 @@ pub struct CardSize {
     name_width: f64,
     /// The least width of a card with a body. Among given names, it is that of the longest, so that peers hold as much.
     least_width: f64,
+    least_height: f64,
+    /// Whether a person's bubble is beside the name, which needs less height.
+    is_low: bool,
     /// The width of the name's share of a line.
     pub(super) line_name: f64,
     /// The height of the parts that are shown in full, compactly, in a line and with only a header.
@@ -224,6 +239,8 @@ impl CardSize {
             extra_width,
             name_width: if card.form == CardForm::Sheet { width } else { name_width.max(PERSON_WIDTH) },
             least_width: 0.0,
+            least_height: 0.0,
+            is_low: false,
             line_name: line_size::name_width(card, has_log),
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
             clock_entries: card.clock_entries,
@@ -247,10 +264,23 @@ impl CardSize {
         self.has_log
     }
 
-    /// Returns the size of all the room that the card takes.
-    pub fn room(&self, detail: Detail, widen: f64) -> Point {
-        let room = self.spot(Point::default(), detail, widen).room;
-        Point::new(room.width, room.height)
+    /// Returns the factor that gives the card the width that its lab prefers, unless it has to line up with its peers.
+    pub fn preferred_widen(&self, detail: Detail) -> Option<f64> {
+        match detail {
+            _ if self.has_log || self.has_queue || self.form == CardForm::Disc => None,
+            Detail::Full => Some(1.0),
+            Detail::Compact => Some((self.width / COMPACT_WIDTH_MAX).max(1.0)),
+            _ => None,
+        }
+    }
+
+    pub fn has_bubble(&self) -> bool {
+        is_person(self.form) && !self.is_silent
+    }
+
+    #[must_use]
+    pub fn with_height(&self, least_height: f64, is_low: bool) -> Self {
+        CardSize { least_height, is_low, ..*self }
     }
 
     /// Returns the card's spot, with its room centred on `middle`.
@@ -264,7 +294,8 @@ impl CardSize {
             Detail::Dot => return plain(DOT, DOT),
             Detail::Speck => return plain(SPECK, SPECK),
             _ if self.form == CardForm::Disc => {
-                return plain(self.width, super::disc::HEIGHT.min(self.width));
+                let height = super::disc::HEIGHT.min(self.width);
+                return plain(self.width.max(self.least_height), height.max(self.least_height));
             }
             Detail::Line => return self.line_spot(middle, widen),
             Detail::Outline if self.form == CardForm::Box => return outline::spot(middle),
@@ -279,6 +310,12 @@ impl CardSize {
         let least = if detail.shows_subject() { self.least_width } else { 0.0 };
         let width = libm::round(width).max(libm::ceil(self.name_width.max(least)));
         let footer = self.footer.get(detail as usize).copied().unwrap_or_default();
+        if self.is_low && self.has_bubble() && detail < Detail::Line {
+            let clock = clock_room::below_person(self.clock_entries, self.line_name + width, detail);
+            let room = Rect::around(middle, self.line_name + width, TAP_TARGET + clock + parts + footer);
+            let body = Rect { width: self.line_name, height: TAP_TARGET, ..room };
+            return Spot { room, body, port: room, is_shown: true };
+        }
         if is_person(self.form) {
             let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
             let clock = clock_room::below_person(self.clock_entries, width, detail);
@@ -295,6 +332,7 @@ impl CardSize {
         let clock = clock_room::height(self.clock_entries, width, detail);
         // A clock shares the padding below the last part.
         let height = height + if parts > 0.0 { (clock - GAP).max(0.0) } else { clock };
+        let height = height.max(self.least_height);
         let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
         let room = Rect::around(middle, lane + width, height + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
@@ -308,8 +346,7 @@ impl CardSize {
 
     fn line_spot(&self, middle: Point, widen: f64) -> Spot {
         let widen = if self.has_log { widen } else { widen.min(line_size::WIDEN_MAX) };
-        let has_bubble = is_person(self.form) && !self.is_silent;
-        let contents = if has_bubble { line_size::BUBBLE } else { self.parts[2] - PART_GAP };
+        let contents = if self.has_bubble() { line_size::BUBBLE } else { self.parts[2] - PART_GAP };
         let subject = if is_person(self.form) && contents < 0.0 && self.clock_entries == 0 {
             0.0
         } else {
@@ -319,7 +356,7 @@ impl CardSize {
         let subject = subject.max(clock_room::width(self.clock_entries.min(clock_room::COLUMNS_MIN)));
         let clock = clock_room::added_to_line(self.clock_entries, subject, self.has_log);
         let width = self.line_name + subject + clock.x;
-        let height = contents.max(ROW) + 2.0 * HAIR + clock.y;
+        let height = (contents.max(ROW) + 2.0 * HAIR + clock.y).max(self.least_height);
         let lane = libm::round(self.lane(widen) * line_size::LANE_SHARE);
         let room = Rect::around(middle, lane + width, height);
         let width = if is_person(self.form) { self.line_name } else { width };

@@ -366,7 +366,7 @@ impl Stage<'_> {
         };
         let room = size.spot(small.middle(), Detail::Full, widen).room;
         let spot = size.spot(room.pushed_inside(self.layout.size, 4.0).middle(), Detail::Full, widen);
-        let spot = fitted(&card, spot, Detail::Full);
+        let spot = fitted(&card, spot, Detail::Full, self.layout.least_height);
         let mut neighbours = self.layout.shown().filter(|(id, _)| id.index() != node.index());
         if self.layout.detail.shows_subject() && neighbours.any(|(_, other)| other.body.overlaps(&spot.body))
         {

@@ -45,7 +45,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::new((60.0, height), (60.0, height))
         }
         Figure::LogAxis { .. } => Extent::new((0.0, 10.0), (0.0, 10.0)),
-        Figure::History(_) => Extent::new((history(284.0).min(420.0), 150.0), (1_200.0, 620.0)),
+        Figure::History(_) => Extent::new((history(284.0).min(420.0), chart(150.0)), (1_200.0, 620.0)),
         Figure::Chain { .. } => Extent::new((330.0, 82.0), (330.0, 112.0)),
         Figure::Band { .. } | Figure::Arrows(_) | Figure::Channels(_) | Figure::Stairs { .. } => {
             Extent::default()

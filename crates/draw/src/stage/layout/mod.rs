@@ -129,6 +129,8 @@ pub struct Layout {
     /// The top left corner of the picture on its stage, in CSS pixels. Only an example leaves a margin.
     pub origin: Point,
     pub detail: Detail,
+    /// The height below which no card shrinks, in px.
+    pub least_height: f64,
     /// Indexed like the picture's cards.
     pub spots: Vec<Spot>,
     /// The sides of the partition, from left to right or from top to bottom.

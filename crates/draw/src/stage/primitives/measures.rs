@@ -14,6 +14,8 @@ pub const SMALL_CORNER: f64 = 4.0;
 /// The corner radius of a region that holds cards.
 pub const LARGE_CORNER: f64 = 12.0;
 
+/// The least height of something that a finger has to hit.
+pub const TAP_TARGET: f64 = 40.0;
 /// The width of a message's mark.
 pub const MARK: f64 = 13.0;
 /// The width that a card's header has for a node's name, beside its role and its term.

@@ -45,7 +45,7 @@ pub struct Card {
     /// For a card that isn't a node, the node that holds it. It goes with that node when the network splits.
     pub host: Option<NodeId>,
     /// The preferred width in px, with text at its smallest. The stage can take off 15% or add 30%. A phone's
-    /// stage is 374 px wide.
+    /// stage is 374 px wide, and can take off 30%.
     pub width: u16,
     /// A timeout that decides what happens next, shown as a ring that runs out.
     pub timeout: Option<Countdown>,
