@@ -40,9 +40,9 @@ pub fn picture(world: &World) -> Picture {
     let cards = world.ids().map(CardId::from).collect();
     let now = Block::Ring { cards, places: RingPlaces::Free, figure }.in_group(root);
     let futures = picture.add_group(Group { is_heading: true, ..Group::new(t!("Possible futures")) });
-    let wide = Block::row([now.clone(), Block::column([tree.clone().in_group(futures)])]).tight();
-    picture.arrangements =
-        vec![wide, Block::column([now.clone(), tree.clone()]), Block::column([now, tree]).tight()];
+    let tree = tree.in_group(futures);
+    let wide = Block::row([now.clone(), Block::column([tree.clone()])]).tight();
+    picture.arrangements = vec![wide, Block::column([now, tree]).tight()];
     picture
 }
 

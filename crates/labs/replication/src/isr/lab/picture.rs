@@ -72,7 +72,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     let brokers = Block::column(world.config.broker_ids().map(|broker| Block::row([broker])));
     let dense = brokers.clone().tight().in_group(in_sync);
     let logs = if is_crowded(world.config) { dense.clone() } else { brokers.in_group(in_sync) };
-    // Only where no messages arrive from above is there room for the offsets.
+    // Where messages arrive from above, the offsets go below the logs instead.
     let numbered = |logs: &Block| Block::column([Block::Figure(axis), logs.clone()]).tight();
 
     let all = |kind: Kind| world.ids().filter(move |node| world.node(*node).kind == kind);
@@ -80,7 +80,10 @@ fn arrange(picture: &mut Picture, world: &World) {
     let right: Vec<NodeId> = all(Kind::Controller).chain(all(Kind::Consumer)).collect();
     let others = [&left[..], &right[..]].concat();
     let column = Block::column(others.clone()).tight();
-    let stacked = Block::column([Block::row(others).tight(), logs.clone()]);
+    let stacked = Block::column([
+        Block::row(others).tight(),
+        Block::column([logs.clone(), Block::Figure(axis)]).tight(),
+    ]);
     let side = |nodes: Vec<NodeId>| Block::column(nodes).tight();
     picture.arrangements = vec![
         Block::row([side(left), numbered(&logs), side(right)]),

@@ -80,7 +80,7 @@ fn arrange(picture: &mut Picture, world: &World) {
         let ring = ring(Some(band)).in_group(heading);
         picture.arrangements = ring.clone().with_clients(clients);
         // From below, a client can reach the top server through the gap at the bottom of the ring.
-        picture.arrangements[1] = Block::column([ring, client_row.tight()]);
+        picture.arrangements[1] = Block::column([ring, client_row.tight()]).tight();
     } else {
         picture.arrangements = ring(None).with_clients(clients);
         // Two clients each stand above a server of their own, so that their links don't cross.

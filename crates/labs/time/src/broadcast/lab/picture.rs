@@ -69,6 +69,9 @@ fn member(world: &World, me: NodeId) -> Card {
         icon: Icon::Phone,
         status: if is_disordered {
             t!("out of order").to_owned()
+        } else if !disk.queue.is_empty() {
+            // A phone has no room for the queue itself.
+            t!("{count} held back", count = disk.queue.len())
         } else {
             t!("{count} delivered", count = disk.chat.len())
         },
