@@ -40,7 +40,7 @@ macro_rules! common_tests {
             quick the_layout_does_not_shift_during_a_scene,
             quick no_text_overlaps_other_text_or_leaves_the_stage,
             slow text_and_cards_keep_their_places_under_faults_with_and_without_vector_clocks,
-            quick the_lab_opens_in_full_detail_at_every_size if all_files,
+            quick the_lab_opens_in_full_detail_on_a_laptop_and_a_projector if all_files,
             quick links_join_only_kinds_of_node_that_exchange_messages if all_files,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
         }
@@ -71,6 +71,9 @@ macro_rules! common_tests {
             quick an_outline_passes_off_no_fragment_as_the_whole,
             quick in_outline_no_text_overlaps_other_text,
             quick no_heading_is_clipped_in_outline_or_over_few_nodes,
+        }
+        tests_from! { phone, $id:
+            quick a_phone_shows_the_same_lab_also_after_a_crash_or_a_split if all_files,
         }
         tests_from! { stage_clocks, $id:
             quick vector_clocks_are_shown_and_keep_their_size if all_files,

@@ -1,6 +1,6 @@
 //! Checks that pictures and forms follow the names, keys and values of somebody's own example.
 
-use crate::stage::{SIZES, draw, layout, misplaced_texts, texts};
+use crate::stage::{PHONE, SIZES, draw, layout, misplaced_texts, texts};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::layout::branches::rows;
 use netsplit_engine::controls::requests::{fresh_arguments, natural_target};
@@ -13,9 +13,8 @@ use netsplit_test_kit::live::wait;
 use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
-/// The stage on which an example is arranged, and its stage on a phone.
+/// The stage on which an example is arranged.
 const CANVAS: (f64, f64) = (880.0, 440.0);
-const PHONE: (f64, f64) = (390.0, 470.0);
 
 const NAMES: &str = "Warehouse checkout-eu-1 Frankfurt Singapore Payments Margarethe Alexander Stockholm \
                      Melbourne Analytics Rotterdam Barcelona";

@@ -5,7 +5,7 @@ use netsplit_engine::player::Player;
 use std::path::Path;
 
 /// The size of the status and the stage in a laptop's window and on a phone.
-const SIZES: [(&str, (f64, f64)); 2] = [("laptop", (1108.0, 640.0)), ("phone", (390.0, 554.0))];
+const SIZES: [(&str, (f64, f64)); 2] = [("laptop", (1108.0, 640.0)), ("phone", (390.0, 476.0))];
 
 /// Returns the sentence below the stage, or nothing if none is shown.
 pub fn sentence(player: &Player) -> String {

@@ -141,7 +141,7 @@ pub fn the_sides_of_any_partition_move_apart_and_return_after_healing(lab: &'sta
 }
 
 /// Returns the label of each split that a lab suggests at its opening, and the run a while after that split.
-fn after_suggested_splits(lab: &'static Lab) -> Vec<(String, Player)> {
+pub fn after_suggested_splits(lab: &'static Lab) -> Vec<(String, Player)> {
     let play = |(label, inputs): (String, Vec<Input>)| {
         let mut player = at_opening(lab);
         for input in &inputs {

@@ -32,6 +32,7 @@ mod lessons;
 mod live;
 mod motion;
 mod names;
+mod phone;
 mod pictures;
 mod record;
 mod rules;

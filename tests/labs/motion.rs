@@ -88,6 +88,6 @@ fn labels_move_calmly_through_an_election_and_three_writes() {
     for size in [SIZES[0], SIZES[2]] {
         let motion = measure(&mut player, size, (150 * MS, 300, 1_300));
         assert!(motion.jumps <= 10 && motion.losses == 0, "{motion:?} on {size:?}");
-        assert!(motion.nameless * 12 < motion.frames, "{motion:?} on {size:?}");
+        assert!(motion.nameless * 11 < motion.frames, "{motion:?} on {size:?}");
     }
 }

@@ -68,7 +68,7 @@ pub fn the_embed_placeholders_are_up_to_date(lab: &'static Lab) {
 pub fn the_page_placeholders_are_up_to_date(lab: &'static Lab) {
     // The stage's size on a 1440 × 900 desktop and a 390 × 844 phone, with the insets that the page's
     // controls cover.
-    let shapes = [("wide", (1108.0, 704.0), Insets::both(8.0)), ("tall", (390.0, 510.0), Insets::both(8.0))];
+    let shapes = [("wide", (1108.0, 704.0), Insets::both(8.0)), ("tall", (390.0, 596.0), Insets::both(8.0))];
     let mut differ = Vec::new();
     let opening = preset::from_opening(lab).expect("it opens on a scene that it has");
     let playback = resolve::playback(&opening).expect("it can be opened");

@@ -24,8 +24,10 @@ use netsplit_test_support::effort::{effort, first_seed};
 use netsplit_test_support::runs::{lab, player_of};
 use std::collections::BTreeSet;
 
+/// The stage's size on a phone of 390 × 664.
+pub const PHONE: (f64, f64) = (390.0, 416.0);
 /// The stage's size in a laptop's window, on a projector and on a phone.
-pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (992.0, 524.0), (390.0, 520.0)];
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (992.0, 524.0), PHONE];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.
 pub const PHONE_EMBED: (f64, f64) = (356.0, 496.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.
@@ -188,13 +190,10 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
     assert!(wrong.is_empty(), "{wrong:#?}");
 }
 
-pub fn the_lab_opens_in_full_detail_at_every_size(lab: &'static Lab) {
+pub fn the_lab_opens_in_full_detail_on_a_laptop_and_a_projector(lab: &'static Lab) {
     let player = opening(lab);
-    // If the lab opens during a partition, the sides' headings and the gutter take room from the cards.
-    let least = if player.frame().cuts.is_empty() { Detail::Full } else { Detail::Compact };
-    for size in SIZES {
-        let detail = layout(&player, size).detail;
-        assert!(detail <= if size == SIZES[2] { least } else { Detail::Full }, "{detail:?} on {size:?}");
+    for size in &SIZES[..2] {
+        assert_eq!(layout(&player, *size).detail, Detail::Full, "on {size:?}");
     }
 }
 

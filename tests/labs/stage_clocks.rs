@@ -17,7 +17,7 @@ use netsplit_test_kit::live::{a_while, at_opening, wait};
 use netsplit_test_support::runs::lab;
 
 /// The size of a phone's stage once the key to the clocks has taken its share.
-const PHONE: (f64, f64) = (390.0, 460.0);
+const PHONE: (f64, f64) = (390.0, 356.0);
 
 fn switched_on() -> Highlights {
     Highlights { vector_clocks: true, ..Highlights::default() }

@@ -75,7 +75,7 @@ fn is_subject(figure: &Figure) -> bool {
 }
 
 /// Describes whatever the stage leaves out of its subject.
-fn missing(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
+pub fn missing(player: &Player, layout: &Layout, light: &Highlights) -> Vec<String> {
     let frame = player.frame();
     if frame.is_swarm() || frame.nodes.len() > CROWD {
         return Vec::new();

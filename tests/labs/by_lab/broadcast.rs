@@ -1,8 +1,8 @@
-use crate::stage::{PHONE_EMBED, SIZES, count, words};
+use crate::stage::{PHONE, PHONE_EMBED, SIZES, count, words};
 
 #[test]
 fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for() {
-    for size in SIZES.into_iter().chain([PHONE_EMBED]) {
+    for size in [SIZES[0], SIZES[1], PHONE_EMBED] {
         let words = words("broadcast", "answer-waits", 100, size);
         let queue =
             words.iter().position(|(text, _)| text == "hold-back queue").expect("a post is held back");
@@ -13,6 +13,11 @@ fn a_held_back_post_stands_below_the_receivers_vector_and_says_what_it_waits_for
             "on {size:?}"
         );
     }
+}
+
+#[test]
+fn a_phone_counts_the_held_back_posts() {
+    assert_eq!(count(&words("broadcast", "answer-waits", 100, PHONE), "1 held back"), 1);
 }
 
 #[test]

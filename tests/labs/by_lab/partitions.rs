@@ -1,4 +1,4 @@
-use crate::stage::{SIZES, count, words};
+use crate::stage::{PHONE, SIZES, count, words};
 
 #[test]
 fn the_stage_says_what_a_store_gives_up_and_who_suffers() {
@@ -11,8 +11,8 @@ fn the_stage_says_what_a_store_gives_up_and_who_suffers() {
 }
 
 #[test]
-fn a_low_phone_shows_the_two_sides_as_cards() {
+fn a_phone_shows_the_two_sides_as_cards() {
     // A server that is only a line has no room to say that it is stale.
-    let shown = words("partitions", "read-refused", 400, (390.0, 350.0));
+    let shown = words("partitions", "read-refused", 400, PHONE);
     assert_eq!(["stale", "violated"].map(|text| count(&shown, text)), [1, 1]);
 }
