@@ -147,7 +147,15 @@ impl Flow<'_> {
     fn ring(&self, cards: &[CardId], places: &RingPlaces, shape: RingShape) -> Ring {
         let sizes = cards.iter().map(|card| self.card_size(*card));
         let largest = sizes.fold(Point::default(), Point::max);
-        Ring::new(largest, cards.len(), places, shape, self)
+        Ring::new(
+            largest,
+            cards.len(),
+            places,
+            shape,
+            self.options.detail,
+            self.home.is_some(),
+            self.request.is_on_phone(),
+        )
     }
 
     pub fn extent(&self, tree: &Tree) -> Extent {

@@ -1,10 +1,9 @@
 //! Rings of cards: the smallest ellipse on which they don't touch, and their places on it.
 
-use super::flow::Flow;
 use crate::stage::layout::ring_scale::RingScale;
 use crate::stage::layout::{Detail, Extent};
 use crate::stage::primitives::geometry::{Point, Rect, length, point_at};
-use netsplit_sim::{Axis, RingPlaces, Spacing};
+use netsplit_sim::RingPlaces;
 use std::sync::OnceLock;
 
 /// The number of straight segments that approximate an ellipse.
@@ -109,9 +108,15 @@ pub struct Ring {
 }
 
 impl Ring {
-    pub fn new(card: Point, count: usize, places: &RingPlaces, shape: RingShape, flow: &Flow) -> Self {
-        let detail = flow.options.detail;
-        let is_on_island = flow.home.is_some();
+    pub fn new(
+        card: Point,
+        count: usize,
+        places: &RingPlaces,
+        shape: RingShape,
+        detail: Detail,
+        is_on_island: bool,
+        is_on_phone: bool,
+    ) -> Self {
         let unit = Rect::around(Point::default(), 2.0, 2.0);
         let (points, is_circle) = match places {
             RingPlaces::Free => (shape.places(count), false),
@@ -127,11 +132,11 @@ impl Ring {
             _ if is_airy => Point::new(96.0, 50.0),
             _ if is_circle && is_on_island => Point::new(20.0, 12.0),
             Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => {
-                Point::new(flow.usual_gap(Axis::Row, Spacing::Open).0, 6.0)
+                Point::new(if is_on_phone { 20.0 } else { 26.0 }, 6.0)
             }
             Detail::Line if !is_circle => Point::new(20.0, 4.0),
             Detail::Line | Detail::Speck => Point::new(1.0, 1.0),
-            _ if flow.request.is_on_phone() => Point::new(2.0, 2.0),
+            _ if is_on_phone => Point::new(2.0, 2.0),
             _ => Point::new(5.0, 4.0),
         };
         let need = card + gap;
