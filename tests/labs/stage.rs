@@ -27,7 +27,7 @@ use std::collections::BTreeSet;
 /// The stage's size on a phone of 390 × 664.
 pub const PHONE: (f64, f64) = (390.0, 416.0);
 /// The stage's size in a laptop's window, on a projector and on a phone.
-pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (992.0, 524.0), PHONE];
+pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (952.0, 524.0), PHONE];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.
 pub const PHONE_EMBED: (f64, f64) = (356.0, 496.0);
 /// The size of the stage in an embed of the default height, in a narrow and in a usual column of text.

@@ -22,4 +22,3 @@ pub mod snippet;
 pub mod stage;
 pub mod text_export;
 pub mod tree;
-pub mod widths;

@@ -18,9 +18,9 @@ use super::content::sides::Sides;
 use super::figures;
 use super::figures::groups::heading_width;
 use super::layout::{Extent, LEGEND_HEIGHT};
+use crate::breakpoints::PHONE_MAX;
 use crate::stage::primitives::geometry::{Insets, Point};
 use crate::stage::primitives::measures::PADDING;
-use crate::widths::PHONE_MAX;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Block, CardId, Figure, Group, NodeId, Picture, SortedMap};
 

@@ -4,13 +4,13 @@ use super::flow::Flow;
 use super::islands::Splitter;
 use super::tree::{Options, Selection, Tree, Variant};
 use super::{FigureRole, FigureSize, LayoutRequest, Viewport};
+use crate::breakpoints::{COLUMN_MAX, PHONE_MAX};
 use crate::numbers::within;
 use crate::stage::card::CardSize;
 use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Insets, Point, Rect};
 use crate::stage::primitives::measures::HAIR;
-use crate::widths::{COLUMN_MAX, PHONE_MAX};
 use netsplit_sim::{Block, CardId};
 
 /// The margin on the left and the right of a phone's stage and of a wide one, in CSS pixels.

@@ -25,7 +25,7 @@ use super::layout::{Extent, Layout};
 use super::primitives::geometry::Rect;
 use super::primitives::shape::Shapes;
 use super::route::Route;
-use crate::widths::PHONE_MAX;
+use crate::breakpoints::PHONE_MAX;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Figure, MessageRecord, Picture};
 use netsplit_text::{t, tr};

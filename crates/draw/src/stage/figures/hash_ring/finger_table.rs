@@ -1,5 +1,6 @@
 //! Draws a finger table, with what its node's lookup has found underneath.
 
+use crate::breakpoints::PHONE_MAX;
 use crate::stage::card::{CORNER, note};
 use crate::stage::layout::Extent;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -7,7 +8,6 @@ use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, SMALL_CORNER, SPACE};
 use crate::stage::primitives::shape::{Align, Shapes, Style};
 use crate::stage::primitives::text::{CONDENSED, Font};
-use crate::widths::PHONE_MAX;
 use netsplit_sim::{Finger, FingerTable, Note};
 use netsplit_text::t;
 
