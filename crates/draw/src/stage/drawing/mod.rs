@@ -307,10 +307,7 @@ impl Stage<'_> {
         let frame = moment.frame;
         let time = moment.time_us;
         let earlier = subject::earlier_picture(self);
-        let earlier_card = |nth: usize| {
-            let is_followed = light.subject.is_none_or(|subject| subject.node == Some(nth.into()));
-            earlier.as_ref()?.cards.get(nth).filter(|_| is_followed)
-        };
+        let earlier_card = |nth: usize| earlier.as_ref()?.cards.get(nth);
         let names = moment.world.short_titles();
         let cards = cards(picture, layout, frame, names, &earlier_card, time, is_about_terms(moment));
         let mut out = Drawing { cards, close_up: self.close_up(frame), labels, ..Drawing::default() };

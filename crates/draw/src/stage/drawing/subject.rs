@@ -8,21 +8,19 @@ use crate::stage::primitives::measures::{HAIR, SMALL_CORNER};
 use netsplit_sim::{Card, Log, MS, Part, Picture, When};
 use std::rc::Rc;
 
-/// Returns the picture that changes are measured against. With a subject, that is the picture just before its event.
-/// Otherwise it is one message delay old, so that a highlight doesn't depend on how the reader got to the instant.
+/// Returns the picture that changes are measured against. It is one message delay old, so that a highlight doesn't
+/// depend on how the reader got to the instant, but no older than the subject's event.
 pub fn earlier_picture(stage: &Stage) -> Option<Rc<Picture>> {
     let Stage { moment, picture, layout, light, .. } = *stage;
-    if !layout.detail.shows_subject() {
+    let delay = moment.world.network_config().delay_max.max(MS);
+    let lately = moment.when.at.checked_sub(delay).map(When::after_all_events_at);
+    let event = light.subject.and_then(|subject| subject.event);
+    let before_event = event.and_then(|event| Some(When { events: event.events.checked_sub(1)?, ..event }));
+    let can_change = event.is_some() || picture.cards.iter().flat_map(|card| &card.parts).any(is_value);
+    if !can_change || !layout.detail.shows_subject() {
         return None;
     }
-    let Some(subject) = light.subject else {
-        let delay = moment.world.network_config().delay_max.max(MS);
-        let then = When::after_all_events_at(moment.when.at.checked_sub(delay)?);
-        let has_values = picture.cards.iter().flat_map(|card| &card.parts).any(is_value);
-        return has_values.then(|| (moment.earlier_picture)(then))?;
-    };
-    let event = subject.event?;
-    (moment.earlier_picture)(When { events: event.events.checked_sub(1)?, ..event })
+    (moment.earlier_picture)(lately.max(before_event)?)
 }
 
 /// Whether a part lights up by itself when its value changes.
