@@ -368,7 +368,7 @@ impl CardDrawing {
     }
 }
 
-/// Returns one of the [`CardDrawing::parts`]. The footer and the header's tally come after those of the body.
+/// Returns one of the parts of a card. The footer and the header's tally come after those of the body.
 pub fn part_of(card: &Card, nth: usize) -> Option<&Part> {
     match nth.checked_sub(card.parts.len()) {
         None => card.parts.get(nth),
