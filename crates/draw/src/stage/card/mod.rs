@@ -349,7 +349,7 @@ impl CardDrawing {
         has_icon
     }
 
-    /// Writes the status at the right end of `rect`, and draws the header's tally in front of it.
+    /// Right-aligns the status in `rect`, and draws the header's tally in front of it.
     fn header_status(&mut self, card: &Card, status: &str, rect: Rect, cx: CardContext) {
         let votes = match &card.header_tally {
             Some(Part::Tally(votes)) if self.detail.shows_subject() => Some(votes),

@@ -27,7 +27,7 @@ pub enum Emphasis {
     /// The event in the sentence below the stage has sent it.
     Subject,
     Usual,
-    /// Such a message is in flight, and this is another.
+    /// A different event has sent it, while a message of the subject is in flight.
     Receding,
 }
 
