@@ -65,7 +65,7 @@ pub fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<Strin
         let is_small = explanation.line.is_empty() && mark.height < 60.0;
         if !place.inside(size) || is_small && place.overlaps(&mark) {
             wrong.push(format!(
-                "the tooltip leaves a stage of {size:?} or covers its mark: {}",
+                "the tooltip leaves a stage of {size:?} or covers its mark at {mark:?}: {}",
                 words.sentence
             ));
         }

@@ -123,7 +123,7 @@ pub fn no_text_overlaps_other_text_or_leaves_the_stage(lab: &'static Lab) {
         for step in 1..=steps {
             player.seek_time(scene.opens + scene.until.saturating_sub(scene.opens) * step / (steps + 1));
             let layout = request(&player, size, &light).arrange();
-            let place = format!("{} {} on {size:?}", lab.about.id, scene.id);
+            let place = format!("{} {} at {} on {size:?}", lab.about.id, scene.id, player.current_instant());
             wrong.extend(
                 misplaced_texts(&player, &layout, &light).iter().map(|why| format!("{place}: {why}")),
             );

@@ -92,6 +92,7 @@ fn grown(
     taken.extend(layout.islands.iter().map(|island| island.heading).chain(layout.strip));
     taken.extend(layout.tear.iter().flat_map(|tear| tear.headings));
     taken.extend_from_slice(attachments);
+    taken.extend(Some(card.clock.moved(card.body.at)).filter(|clock| clock.height > 0.0));
     let is_free = |(rect, ..): &Place| {
         let rect = rect.moved(card.body.at);
         rect.moved(bounds.at * -1.0).inside((bounds.width, bounds.height))

@@ -26,14 +26,14 @@ const RING: f64 = 6.0;
 /// Draws a person. `room` is all the room that the card has, relative to its body.
 pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: CardContext) {
     let outline = out.outline();
+    let clock = clock_room::below_person(card.clock_entries, room.width, detail);
+    out.clock = Rect::new(room.at.x, outline.height, room.width, clock).widened(GAP);
     let is_low = is_low_person(outline, detail);
     if is_low {
         draw_small(out, card, Rect::new(outline.width, 0.0, room.width - outline.width, outline.height), cx);
     } else {
         draw_large(out, card, cx);
     }
-    let clock = clock_room::below_person(card.clock_entries, room.width, detail);
-    out.clock = Rect::new(room.at.x, outline.height, room.width, clock).widened(GAP);
     let below = Rect::new(room.at.x, outline.height + clock + HAIR, room.width, 0.0);
     out.parts(card, shown_parts(card, detail), below, detail, cx);
     out.footer(card, room, detail, cx);

@@ -68,11 +68,13 @@ impl Explanation {
             middles.map(|middle| Rect::around(middle, size.x, size.y).pushed_inside(stage, GAP))
         };
         let on_screen = |at: Point| at * layout.scale + layout.origin;
+        // Without the margin, covering a mark that is as thin as a line would cost nothing.
+        let mark = anchors[1].inflated(GAP);
         let cost = |place: &Rect| {
             let is_on_line = self.line.iter().any(|piece| place.is_crossed_by(&piece.map(on_screen)));
             let hidden = obstacle.map_or(0.0, |obstacle| place.shared(&layout.on_screen(&obstacle)));
             let crossing = if is_on_line { size.x * size.y } else { 0.0 };
-            Some(1_000.0 * place.shared(&anchors[1]) + 10.0 * hidden + crossing + place.shared(&anchors[0]))
+            Some(1_000.0 * place.shared(&mark) + 10.0 * hidden + crossing + place.shared(&anchors[0]))
         };
         cheapest(anchors.into_iter().flat_map(beside), cost).unwrap_or_default()
     }
