@@ -120,13 +120,18 @@ fn viewer(world: &World, node: NodeId) -> Card {
         legend: "buffer",
         ..Gauge::default()
     };
+    let note = match playback {
+        Some(playback) => activity(playback),
+        None if world.node(node).state.is_none() => Note::default(),
+        None => Note::new(t!("idle")),
+    };
     Card {
         form: CardForm::Box,
         icon: Icon::Laptop,
         status: String::new(),
         width: 128,
         timeout: world.countdown(node, Timer::Request),
-        parts: vec![Part::Note(playback.map_or_else(|| Note::new(t!("idle")), activity)), Part::Gauge(gauge)],
+        parts: vec![Part::Note(note), Part::Gauge(gauge)],
         ..world.card(node)
     }
 }

@@ -94,6 +94,7 @@ fn replica(world: &World, node: NodeId, front: Option<&FrontEnd>) -> Card {
     let hits = state.and_then(|replica| replica.hits.as_ref()).filter(|_| was_asked);
     let note = match (work, hits) {
         _ if front.is_some_and(|front| front.is_down(node)) => Note::toned(t!("not in use"), Tone::Bad),
+        _ if state.is_none() => Note::default(),
         (Some(work), _) if work.is_slow => {
             let since = world.countdown(node, Timer::Work).map(|work| work.due.saturating_sub(work.whole));
             Note { since, ..Note::toned(t!("slow: {time}", time = STOPWATCH), Tone::Candidate) }
