@@ -35,10 +35,12 @@ templates! {
     CUT "world.cut" "A partition separates {0} from {1}.";
     CUT_FIRST_OFF "world.cut" "A partition separates {0} from the rest.";
     CUT_SECOND_OFF "world.cut" "A partition separates {1} from the rest.";
+    CUT_UNNAMED "world.cut" "A partition separates two groups of nodes.";
     CUT_MANY "world.cut-many" "A partition separates these groups: {0}.";
     CUT_ONE_WAY "world.cut-one-way" "One-way partition: {0} can no longer send to {1}.";
     CUT_FIRST_MUTE "world.cut-one-way" "One-way partition: {0} can't send to the rest.";
     CUT_SECOND_DEAF "world.cut-one-way" "One-way partition: the rest can't send to {1}.";
+    CUT_ONE_WAY_UNNAMED "world.cut-one-way" "One-way partition: one group of nodes can't send to another.";
     CUT_STREAM "world.cut-stream" "{0} can no longer send to {1}. A TCP connection needs both directions, so they are cut off from each other.";
     HEALED "world.healed" "A partition heals.";
     HEALED_ALL "world.healed-all" "The network heals completely.";
@@ -57,7 +59,8 @@ templates! {
     RESEEDED "world.reseeded" "From now on, random events use a new seed.";
 }
 
-/// If both sides of a partition take more names than this, its sentence names only the smaller side.
+/// If both sides of a partition take more names than this, its sentence names only the smaller side. If even that side
+/// takes this many, it names neither, because nobody could read the list in time.
 const NAMED_MAX: usize = 4;
 const OFFSET_MICROS_MAX: u64 = 3_600_000_000;
 const DRIFT_PPM_MAX: u32 = 500_000;
@@ -312,16 +315,18 @@ impl Engine {
         })
     }
 
-    /// Picks one of three templates for a cut: those that name both sides, only the first, and only the second.
+    /// Picks one of four templates for a cut: those that name both sides, only the first, only the second, and neither.
     fn cut_template(
         &self,
-        [both, first, second]: [&'static StoryTemplate; 3],
+        [both, first, second, neither]: [&'static StoryTemplate; 4],
         one: &NodeSet,
         other: &NodeSet,
     ) -> &'static StoryTemplate {
         let named = one.len() + other.len();
         let are_sites = Site::make_up(&self.sites, one) && Site::make_up(&self.sites, other);
-        if are_sites || named <= NAMED_MAX || named < self.protocol.node_count() {
+        if !are_sites && one.len().min(other.len()) >= NAMED_MAX {
+            neither
+        } else if are_sites || named <= NAMED_MAX || named < self.protocol.node_count() {
             both
         } else if one.len() <= other.len() {
             first
@@ -495,11 +500,11 @@ impl Engine {
         let (template, args) = match sides {
             _ if one_way && is_stream => (&CUT_STREAM, vec![group(&sides[0]), group(&rest)]),
             _ if one_way => {
-                let templates = [&CUT_ONE_WAY, &CUT_FIRST_MUTE, &CUT_SECOND_DEAF];
+                let templates = [&CUT_ONE_WAY, &CUT_FIRST_MUTE, &CUT_SECOND_DEAF, &CUT_ONE_WAY_UNNAMED];
                 (self.cut_template(templates, &sides[0], &rest), vec![group(&sides[0]), group(&rest)])
             }
             [one, other] => (
-                self.cut_template([&CUT, &CUT_FIRST_OFF, &CUT_SECOND_OFF], one, other),
+                self.cut_template([&CUT, &CUT_FIRST_OFF, &CUT_SECOND_OFF, &CUT_UNNAMED], one, other),
                 vec![group(one), group(other)],
             ),
             _ => (&CUT_MANY, vec![Value::List(sides.iter().map(group).collect())]),
