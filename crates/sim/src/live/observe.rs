@@ -235,7 +235,11 @@ impl Observer<'_> {
             let mut world = self.world.copy();
             world.apply_input(&Input::Reseed(seed), None).expect("any seed is valid");
             let late_again = self.late_users(&*world, needs, world.when().at);
-            late.retain(|user| late_again.contains(*user));
+            // If users race and the loser has to wait, the delay is certain although chance picks the loser.
+            let has_other_loser = !late_again.is_empty() && !late.iter().any(|it| late_again.contains(*it));
+            if !has_other_loser {
+                late.retain(|user| late_again.contains(*user));
+            }
         }
         // An idle client learns of a new leader only from its next request, however long it waits for that.
         if late.iter().any(|user| self.is_idle(*user)) {

@@ -68,6 +68,8 @@ fn condition(world: &World) -> Condition {
         Condition::Impaired
     } else if !world.config.repair && !unnoticed_failures(world).is_empty() {
         Condition::Unpredictable
+    } else if !silent_servers(world).is_empty() {
+        Condition::Impaired
     } else {
         Condition::Normal
     }
@@ -97,10 +99,24 @@ fn waits_for_a_write(world: &World) -> bool {
         && world.running(Kind::ChunkServer).any(|it| world.is_disk_stalled(it) && is_spared(it))
 }
 
-/// Returns the failed chunkservers on which the master would still place a chunk.
-fn unnoticed_failures(world: &World) -> Vec<NodeId> {
+/// Returns the chunkservers on which the master would place a chunk.
+fn presumed_alive(world: &World) -> Vec<NodeId> {
     let Some(Files::Master(master)) = world.node(MASTER).state else { return Vec::new() };
-    master.alive.iter().map(|(server, _)| *server).filter(|it| !is_responsive(world, *it)).collect()
+    master.alive.iter().map(|(server, _)| *server).collect()
+}
+
+fn unnoticed_failures(world: &World) -> Vec<NodeId> {
+    presumed_alive(world).into_iter().filter(|it| !is_responsive(world, *it)).collect()
+}
+
+/// Returns the chunkservers that the master is about to declare dead. Until then, a new chunk can wait for them.
+fn silent_servers(world: &World) -> Vec<NodeId> {
+    let is_silent = |server: &NodeId| !world.is_up(*server) || world.network.blocks(*server, MASTER);
+    presumed_alive(world).into_iter().filter(is_silent).collect()
+}
+
+fn counts_on(world: &World, servers: Vec<NodeId>) -> String {
+    t!("{master} still counts on {servers}.", master = the_master(), servers = names(world, servers))
 }
 
 /// Says what might go wrong with the next chunks.
@@ -119,14 +135,7 @@ fn risk(world: &World) -> Description {
             t!("Missing replicas might not be replaced."),
             t!("{master} hasn't noticed a stalled disk.", master = the_master()),
         ),
-        None => (
-            t!("A new chunk might get too few replicas."),
-            t!(
-                "{master} still counts on {servers}.",
-                master = the_master(),
-                servers = names(world, unnoticed_failures(world))
-            ),
-        ),
+        None => (t!("A new chunk might get too few replicas."), counts_on(world, unnoticed_failures(world))),
     };
     Description::new(headline, why)
 }
@@ -137,6 +146,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Unknown => risk(world),
         _ if !observation.unmet.is_empty() => failing(world, observation),
         _ if condition(world) == Condition::Normal => Description::default(),
+        Recovering if fewest_replicas(world) >= world.config.copies => {
+            Description::new(t!("Appends might have to wait."), counts_on(world, silent_servers(world)))
+        }
         Recovering => Description::new(replication(world), t!("Missing replicas will be replaced.")),
         Partial if !world.config.repair => {
             Description::new(replication(world), t!("Appends still work, but re-replication is off."))

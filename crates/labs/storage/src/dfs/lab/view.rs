@@ -37,6 +37,10 @@ impl ProtocolView for Files {
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         match node.state {
             Some(Files::Client(client)) => out.add_memory_field(msg!("queued"), client.queued.len()),
+            Some(Files::Master(master)) => {
+                let servers = Value::list(master.alive.iter().map(|(server, _)| *server));
+                out.add_memory_field(msg!("presumed alive"), servers);
+            }
             Some(Files::ChunkServer(server)) => {
                 let leases = Value::list(server.leases.iter().map(|(chunk, _)| chunk + 1));
                 out.add_memory_field(msg!("chunk leases"), leases);

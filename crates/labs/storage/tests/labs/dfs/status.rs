@@ -29,6 +29,16 @@ fn lacks_replicas(world: &dyn Sim) -> bool {
     (1..=chunks).any(|chunk| Some(count(chunk)) < world.setting("copies"))
 }
 
+/// Whether the inspector shows that the master counts on a server from which no heartbeat can come.
+fn counts_on_silent_server(world: &dyn Sim) -> bool {
+    let Some(Value::List(servers)) = field_value(world, MASTER, "presumed alive") else { return false };
+    let frame = world.frame();
+    let is_silent = |node: &&NodeFrame| {
+        node.health != Health::Up || frame.cuts.iter().any(|cut| cut.blocks(node.id, MASTER))
+    };
+    frame.nodes.iter().filter(is_silent).any(|node| servers.contains(&Value::Node(node.id)))
+}
+
 /// Whether there is a fault that strikes or not, depending on where the next chunks are placed.
 fn depends_on_placement(world: &dyn Sim) -> bool {
     let frame = world.frame();
@@ -43,7 +53,7 @@ fn depends_on_placement(world: &dyn Sim) -> bool {
 
 fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
     apply(world, &set(QUIET));
-    let was_impaired = lacks_replicas(world);
+    let was_impaired = lacks_replicas(world) || counts_on_silent_server(world);
     let is_unpredictable = depends_on_placement(world);
     let clients = responsive(world, "client");
     let experience = ask(world, &clients, |client| run_command(client, "append", &[]), time);
