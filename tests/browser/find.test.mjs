@@ -35,6 +35,15 @@ pageTest("the chapter highlights the sentence that the result has shown", { ...H
   assert.ok(y + height > 0 && y < page.viewportSize().height, `the paragraph is at ${y}`);
 });
 
+pageTest("on a phone, a chapter leads back to Find, where a query without results has a way on", { ...HOME, size: "phone" }, async ({ page }) => {
+  await field(page).fill("what is a load balancer");
+  await page.locator('[role=option][data-href^="chapters/"]').first().click();
+  await page.getByRole("link", { name: "Find", exact: true }).click();
+  await field(page).and(page.locator(":focus")).fill("bloom filter");
+  await page.getByRole("link", { name: "Browse the lessons" }).click();
+  await page.waitForURL(/#\/lessons$/);
+});
+
 pageTest("a topic without a lab is admitted above the related pages, and a query never becomes markup", HOME, async ({ page }) => {
   await field(page).fill("what is a kubernetes service mesh?");
   const admission = page.locator("[data-no-match]", { hasText: "Netsplit has no lab on “service mesh”." });

@@ -93,6 +93,20 @@ fn a_page_that_shares_one_word_with_a_missing_topic_is_not_offered() {
 }
 
 #[test]
+fn a_missing_topic_leads_to_the_closest_labs() {
+    let found = index().find("sql vs nosql which one scales better");
+    assert_eq!(found.admission.as_deref(), Some("Netsplit has no lab on “NoSQL”."));
+    assert_eq!(hrefs(&found)[..3], ["#/quorum", "#/replica-sets", "#/acid"]);
+}
+
+#[test]
+fn a_term_is_defined_before_a_longer_one_that_contains_it() {
+    let found = index().find("what is sharding");
+    let term = found.results.iter().find(|result| result.href.contains("glossary"));
+    assert_eq!(term.map(|term| term.title.as_str()), Some("shard"), "{found:#?}");
+}
+
+#[test]
 fn a_product_that_no_lab_models_leads_to_its_description() {
     let found = index().find("what happens when a CockroachDB node dies?");
     assert_eq!(found.admission.as_deref(), Some("Netsplit doesn't model CockroachDB."));

@@ -38,7 +38,7 @@ impl Frame {
         let sections =
             SECTIONS.map(|(route, name)| format!("<a href=\"../#/{route}\">{}</a>", self.label(name)));
         let mut frame = include_str!("../../static/chapters/frame.html").to_owned();
-        for name in ["Print", "Menu", "Chapters", "Guides", "Glossary", "Switch theme"] {
+        for name in ["Find", "Print", "Menu", "Chapters", "Guides", "Glossary", "Switch theme"] {
             frame = frame.replace(&format!("{{{name}}}"), &self.label(name));
         }
         frame

@@ -7,7 +7,7 @@ use super::vocabulary::{Vocabulary, plain};
 use crate::labs::NOT_MODELLED;
 use netsplit_text::t;
 
-/// Each line has a topic's names in English and German, between commas.
+/// Each line has a topic's names in English and German, between commas, and then the closest labs.
 const TOPICS: &str = include_str!("gaps.txt");
 
 /// Products whose parts the labs explain, each with the id of its page in [`crate::labs::systems`]. No single lab
@@ -18,8 +18,8 @@ const ONLY_DESCRIBED: [(&str, &str); 3] =
 pub struct Gap {
     pub name: &'static str,
     is_product: bool,
-    /// The address of the page that comes closest, if there is one.
-    pub href: Option<String>,
+    /// The addresses of the pages that come closest.
+    pub closest: Vec<String>,
 }
 
 impl Gap {
@@ -42,11 +42,33 @@ pub fn in_query(query: &Query, vocabulary: &Vocabulary) -> Option<Gap> {
             |(word, root): (&&str, &String)| word.get(..1) == root.get(..1) && vocabulary.root(word) == *root;
         roots.windows(words.len().max(1)).any(|window| words.iter().zip(window).all(is_same))
     };
-    let product = |name, href| Gap { name, is_product: true, href: Some(href) };
+    let product = |name, href| Gap { name, is_product: true, closest: vec![href] };
     let modelled_loosely = NOT_MODELLED.into_iter().map(|(name, lab)| product(name, format!("#/{lab}")));
     let described = ONLY_DESCRIBED.into_iter().map(|(name, id)| product(name, format!("#/systems/{id}")));
-    let names = TOPICS.lines().filter(|line| !line.starts_with('#')).flat_map(|line| line.split(", "));
-    let topics =
-        names.filter(|name| !name.is_empty()).map(|name| Gap { name, is_product: false, href: None });
-    modelled_loosely.chain(described).chain(topics).find(|gap| is_mentioned(gap.name))
+    modelled_loosely.chain(described).chain(topics()).find(|gap| is_mentioned(gap.name))
+}
+
+/// Returns a gap for each name of each topic.
+fn topics() -> impl Iterator<Item = Gap> {
+    let lines = TOPICS.lines().filter(|line| !line.is_empty() && !line.starts_with('#'));
+    lines.flat_map(|line| {
+        let (names, labs) = line.split_once(':').unwrap_or((line, ""));
+        names.split(", ").map(|name| {
+            let closest = labs.split_whitespace().map(|lab| format!("#/{lab}")).collect();
+            Gap { name, is_product: false, closest }
+        })
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::topics;
+    use crate::labs::cards;
+
+    #[test]
+    fn the_closest_labs_exist() {
+        for href in topics().flat_map(|gap| gap.closest) {
+            assert!(cards().any(|card| href == format!("#/{}", card.id)), "{href}");
+        }
+    }
 }

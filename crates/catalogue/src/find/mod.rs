@@ -137,17 +137,15 @@ impl Index {
         Found { admission, results: self.results(firsts.chain(ranked), &query) }
     }
 
-    /// Admits a gap, and offers the labs that the rest of the query names. The gap's own words would only mislead: a
-    /// clock's filter is no Bloom filter.
+    /// Admits a gap, and offers its closest labs and those that the rest of the query names. The gap's own words would
+    /// only mislead: a clock's filter is no Bloom filter.
     fn around(&self, gap: &Gap, query: &Query) -> Found {
         let rest = query.without(gap.name, &self.vocabulary);
         let by_name = self.by_name.scores(&rest.stems());
         let related = self.rank(&rest).into_iter().filter(|place| self.is_of_named_lab(*place, &by_name));
-        let closest = self.entries.iter().position(|entry| Some(&entry.href) == gap.href.as_ref());
-        Found {
-            admission: Some(gap.admission()),
-            results: self.results(closest.into_iter().chain(related), &rest),
-        }
+        let place_of = |href: &String| self.entries.iter().position(|entry| entry.href == *href);
+        let closest = gap.closest.iter().filter_map(place_of);
+        Found { admission: Some(gap.admission()), results: self.results(closest.chain(related), &rest) }
     }
 
     /// Returns the indices of the entries that have any word of the query, best first.
@@ -205,9 +203,10 @@ impl Index {
     /// Returns the glossary's entry, if the query is about one term.
     fn definition(&self, query: &Query) -> Option<usize> {
         let stems = query.stems();
-        self.entries
-            .iter()
-            .position(|entry| entry.kind == Kind::Term && !stems.is_empty() && entry.is_named_by(&stems))
+        let defines =
+            |entry: &Entry| entry.kind == Kind::Term && !stems.is_empty() && entry.is_named_by(&stems);
+        let terms = self.entries.iter().enumerate().filter(|(_, entry)| defines(entry));
+        terms.min_by_key(|(_, entry)| entry.title_stems.len()).map(|(place, _)| place)
     }
 
     fn compares(&self, entry: usize, sides: &[Query]) -> bool {

@@ -19,15 +19,14 @@ const FOUND_SENTENCE: &str = "netsplit.found";
 /// The search field, with the results below it.
 #[component]
 pub fn SearchBox() -> Html {
-    let query = use_state(query_in_address);
+    let query = use_state(|| query_in_address().unwrap_or_default());
     let chosen = use_state(|| 0_usize);
     let field = use_node_ref();
     let finder = use_state(|| None::<Result<Finder, LoadError>>);
     {
         let field = field.clone();
-        let query = query.clone();
         use_effect_with((), move |()| {
-            if !query.is_empty()
+            if let Some(query) = query_in_address()
                 && let Some(field) = field.cast::<HtmlInputElement>()
             {
                 field.set_value(&query);
@@ -117,6 +116,9 @@ pub fn SearchBox() -> Html {
                         <p>{ error_text_view(&no_results_text(finder.as_ref())) }</p>
                     }
                 </div>
+                if has_query && shown.is_empty() && matches!(*finder, Some(Ok(_))) {
+                    <p><a href="#/lessons">{ t!("Browse the lessons") }</a></p>
+                }
                 <ul id="found" role="listbox" aria-label={t!("Result")}>{ for shown.iter().enumerate().map(option) }</ul>
             </div>
         </div>
@@ -134,10 +136,10 @@ fn open(result: &SearchResult) {
 }
 
 /// Returns the query that a chapter's search field has handed over, as in `#/lessons?find=lease`.
-fn query_in_address() -> String {
+fn query_in_address() -> Option<String> {
     let hash = platform::hash();
-    let encoded = hash.split_once('?').and_then(|(_, pairs)| query::value(pairs, "find"));
-    query::decoded(encoded.unwrap_or_default()).into_owned()
+    let encoded = hash.split_once('?').and_then(|(_, pairs)| query::value(pairs, "find"))?;
+    Some(query::decoded(encoded).into_owned())
 }
 
 async fn load(finder: UseStateSetter<Option<Result<Finder, LoadError>>>) {
