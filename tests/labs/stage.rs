@@ -155,6 +155,8 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
         // A clock's callout found no room, and covered a name or a heading.
         "chord" => Some(20_270_108),
         "split-brain" => Some(20_270_114),
+        // The operation of a client that had crashed stayed open, under the next ones.
+        "consistency" => Some(1_799_176_652),
         _ => None,
     };
     for seed in (first_seed()..first_seed() + effort(3, 30)).chain(earlier_failure) {

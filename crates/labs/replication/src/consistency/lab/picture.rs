@@ -11,7 +11,7 @@ use netsplit_kit::client::RequestReason;
 use netsplit_kit::kv::Op;
 use netsplit_kit::store_picture::{pair, person, request};
 use netsplit_sim::{
-    Block, Card, Cell, Figure, Icon, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
+    Block, Card, Cell, Figure, Icon, Micros, NodeId, Note, Operation, OperationBar, Outcome, Part, Payload,
     PayloadContent, Picture, PictureContext, Site, Tone,
 };
 use netsplit_text::t;
@@ -207,14 +207,19 @@ fn bar(world: &World, operation: &Operation) -> OperationBar {
         }
         (None, _) => t!("read {key}", key),
     };
-    OperationBar {
-        client: operation.client,
-        from: operation.invoked,
-        to: operation.ended.as_ref().map(|(at, _)| *at),
-        text,
-        hue: value_of(operation).map(hue),
-        remark: remark(world, operation),
-    }
+    let (to, remark) = match abandoned_at(world, operation) {
+        Some(at) => (Some(at), Note::toned(t!("no reply"), Tone::Bad)),
+        None => (operation.ended.as_ref().map(|(at, _)| *at), remark(world, operation)),
+    };
+    let hue = value_of(operation).map(hue);
+    OperationBar { client: operation.client, from: operation.invoked, to, text, hue, remark }
+}
+
+/// A client that crashes forgets its open operation. The bar must end before the client's next one takes the lane.
+fn abandoned_at(world: &World, operation: &Operation) -> Option<Micros> {
+    let is_next =
+        |next: &&Operation| next.client == operation.client && next.began_in() > operation.began_in();
+    recent(world).find(is_next).filter(|_| operation.ended.is_none()).map(|next| next.invoked)
 }
 
 fn remark(world: &World, operation: &Operation) -> Note {
