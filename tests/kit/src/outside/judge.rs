@@ -24,6 +24,8 @@ pub struct Judge {
     pub final_reads: fn(&Participants) -> Vec<Input>,
     /// Whether the judge needs the trace, because the history of operations doesn't have all that clients saw.
     pub reads_trace: bool,
+    /// The story ids of assumptions that hold only with high probability, even within the fault model.
+    pub bad_luck: &'static [&'static str],
     pub rule: Option<fn(&Run) -> Vec<Ruling>>,
 }
 
@@ -35,6 +37,7 @@ impl Judge {
         first_writes: |_| Vec::new(),
         final_reads: |_| Vec::new(),
         reads_trace: false,
+        bad_luck: &[],
         rule: None,
     };
 

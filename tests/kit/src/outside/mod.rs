@@ -44,20 +44,28 @@ pub fn check_hostile_runs(lab: &'static Lab, judge: &Judge) {
 
 /// Asserts that the lab isn't accused within its fault model, although clients die.
 pub fn check_tolerated_runs(lab: &'static Lab, judge: &Judge) {
+    let unlucky_runs = AtomicU64::new(0);
     let accusations = |schedule: &Schedule| {
         let run = schedule.play(None);
         let is_given_up =
             |verdict: &Verdict| verdict.causes.iter().any(|it| matches!(it, Cause::Settings(_)));
         let verdicts = run.world.verdicts().into_iter();
         let violated = verdicts.filter(|it| it.standing == PropertyStatus::Violated && !is_given_up(it));
-        let assumptions = run.world.broken_assumptions().into_iter();
+        let (unlucky, assumptions): (Vec<_>, Vec<_>) =
+            run.world.broken_assumptions().into_iter().partition(|line| judge.bad_luck.contains(&line.id));
+        unlucky_runs.fetch_add(u64::from(!unlucky.is_empty()), Relaxed);
         violated
             .map(|it| (format!("{} is violated", it.property.label.id()), explanation(&it, &run)))
-            .chain(assumptions.map(|line| (line.id.to_owned(), line.plain_text(run.world.node_names()))))
+            .chain(
+                assumptions.iter().map(|line| (line.id.to_owned(), line.plain_text(run.world.node_names()))),
+            )
             .collect()
     };
-    let report = try_schedules(lab, judge, schedules_or(effort(40, 1_000)), Schedule::tolerated, accusations);
+    let runs = schedules_or(effort(40, 1_000));
+    let report = try_schedules(lab, judge, runs, Schedule::tolerated, accusations);
     assert!(report.is_empty(), "{report}");
+    let unlucky_runs = unlucky_runs.into_inner();
+    assert!(unlucky_runs <= runs.div_ceil(100), "{unlucky_runs} of {runs} runs are too many for bad luck");
 }
 
 /// Whether the judge, if there is one, rules any run broken. In some labs, a small sample has no such run.

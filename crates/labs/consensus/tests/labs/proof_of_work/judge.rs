@@ -13,6 +13,8 @@ pub const JUDGE: Judge = Judge {
         &[("rate", 8), ("retarget", 8)],
     ],
     reads_trace: true,
+    // Lost messages can keep two branches apart for several blocks.
+    bad_luck: &["proof-of-work.spread-slowly"],
     rule: Some(shop),
     ..Judge::NONE
 };
