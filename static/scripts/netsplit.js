@@ -258,9 +258,8 @@ const FRAME = sheet(`
   .still { position: absolute; inset: 0; overflow: hidden; }
   .still[hidden], .still [hidden] { display: none; }
   .still img { width: 100%; height: 100%; object-fit: contain; }
-  /* The ground of our own pictures becomes the page's. */
-  /* Below it the button has its place. */
-  .still img.ours { object-position: top; }
+  /* Our own pictures end above the button, and take the page's background. */
+  .still img.ours { height: calc(100% - 104px); object-position: top; }
   .still img.ours { filter: brightness(1.04); mix-blend-mode: multiply; }
   [data-theme="dark"] .still img.ours { filter: contrast(1.25); mix-blend-mode: lighten; }
   .begin { position: absolute; inset: auto 0 52px; width: max-content; height: 48px; margin: auto; padding: 0 24px 0 20px; border: 0; border-radius: 24px;
@@ -282,6 +281,7 @@ const FRAME = sheet(`
     .frame { --netsplit-paper: initial; --netsplit-ink: initial; --netsplit-accent: initial; }
     .begin, .words, .app:not(.drawn), .frame:has(.drawn) .still, .still:has(slot[data-filled]) > :not(slot) { display: none; }
     .still:not(:has(img[src])) .fallback, .fallback[data-filled] { display: block; padding: 16px; }
+    .still img.ours { height: 100%; }
     ::slotted(img) { max-width: 100%; }
     /* The light picture wouldn't arrive in time. */
     .still img.ours[src$="-dark.svg"] { filter: invert(1) hue-rotate(180deg) brightness(1.1); }

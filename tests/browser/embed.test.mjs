@@ -826,6 +826,19 @@ ${["touched", "told"].map((id) => `<iframe id="${id}" title="${id}" width="100%"
     },
   );
 
+hostTest(
+  "Play doesn't cover the preview image of a low embed",
+  one('lab="raft" height="420"', '<iframe title="Framed" width="100%" height="420" src="/?embed#/raft"></iframe>'),
+  { size: "phone", touch: true },
+  async ({ page }) => {
+    for (const embed of [page.locator("#one"), page.frameLocator("iframe")]) {
+      const picture = await boxOf(embed.locator("img"));
+      const play = await boxOf(embed.getByRole("button", { name: "Play" }));
+      assert.ok(picture.y + picture.height <= play.y, JSON.stringify({ picture, play }));
+    }
+  },
+);
+
 if (THOROUGH)
   pageTest("snippets from the Embed dialog show the same moment on another site", { route: "#/raft?seed=7" }, async ({ page }) => {
     await seek(page, 1_000);
