@@ -66,7 +66,7 @@ async fn begin_search(job: Vec<u8>) -> Option<platform::Work> {
     Some(Box::new(move |enough| {
         let update = session.work(enough);
         let bytes =
-            postcard::to_allocvec(&update).expect("an update is plain data, which postcard can write");
+            postcard::to_vec(&update).expect("an update is plain data, which postcard can write");
         (bytes, update.over)
     }))
 }

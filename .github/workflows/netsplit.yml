@@ -34,13 +34,13 @@ jobs:
     needs: address
     runs-on: ubuntu-latest
     # Debian has Firefox and WebKit for the tours; Ubuntu has Firefox as a snap only. The version must match rust-toolchain.toml.
-    container: rust:1.95.0-trixie
+    container: rust:1.100.1-trixie
     timeout-minutes: ${{ github.event_name == 'schedule' && 300 || 120 }}
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
@@ -71,13 +71,13 @@ jobs:
     # The weekly run of `test` includes these tests.
     if: github.event_name != 'schedule'
     runs-on: ubuntu-latest
-    container: rust:1.95.0-trixie
+    container: rust:1.100.1-trixie
     timeout-minutes: 90
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: actions/setup-go@v6
         with:
           go-version: "1.26"
@@ -181,7 +181,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           # Trusted publishing needs the npm that comes with this version.
-          node-version: 24
+          node-version: 26
           registry-url: https://registry.npmjs.org
       - uses: actions/download-artifact@v8
         with:

@@ -40,13 +40,13 @@ jobs:
     needs: address
     runs-on: ubuntu-latest
     # Debian has Chromium as a package. The version must match rust-toolchain.toml.
-    container: rust:1.95.0-trixie
+    container: rust:1.100.1-trixie
     timeout-minutes: 45
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 22
+          node-version: 26
       - uses: Swatinem/rust-cache@6323deb102c322ba6fcbdcafc7e3dddab59af2b6 # v2.9.2
         with:
           cache-directories: /usr/local/cargo/netsplit-tools

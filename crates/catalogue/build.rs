@@ -134,7 +134,7 @@ fn taught(file: &LessonFile, labs: &[LabText]) -> Option<String> {
 }
 
 fn compiled(data: &impl serde::Serialize) -> Vec<u8> {
-    postcard::to_allocvec(data).expect("postcard can write plain data")
+    postcard::to_vec(data).expect("postcard can write plain data")
 }
 
 fn lesson(file: &Path) -> Lesson {

@@ -44,7 +44,7 @@ impl Worker {
         on_update: impl Fn(Option<Vec<u8>>) + Clone + 'static,
     ) -> Option<Worker> {
         // Send the language too, so that the worker's messages are translated.
-        let mut message = postcard::to_allocvec(&(spoken().code, kind)).ok()?;
+        let mut message = postcard::to_vec(&(spoken().code, kind)).ok()?;
         message.extend_from_slice(job);
         let order = order(&message)?;
         let options = WorkerOptions::new();

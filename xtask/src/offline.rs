@@ -41,7 +41,8 @@ fn version(files: &[Hashed]) -> String {
         hash.update(path);
         hash.update(own);
     }
-    format!("{:x}", hash.finalize())[..16].to_owned()
+    let start = hash.finalize()[..8].try_into().expect("SHA-256 has 32 bytes");
+    format!("{:016x}", u64::from_be_bytes(start))
 }
 
 /// Formats a file's entry in the worker's list, with the integrity hash that `fetch` checks.

@@ -22,7 +22,7 @@ const FOR_TESTS: [Program; 2] = [
     Program { name: "trunk", version: "0.21.14", why: "a test opens the page that it builds", options: &[] },
 ];
 const GO_PACKAGE: &str = "go-nocgo=1.26";
-const NODE_MAJOR_MIN: u32 = 20;
+const NODE_MAJOR_MIN: u32 = 26;
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// Where our cargo-installed tools live: shared between clones, but separate from the user's own.

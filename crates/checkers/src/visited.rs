@@ -8,7 +8,7 @@ use std::hash::{Hash, Hasher};
 #[derive(Clone, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Bits {
     full: u32,
-    rest: SmallVec<[u64; 2]>,
+    rest: SmallVec<u64, 2>,
 }
 
 impl Bits {
@@ -27,7 +27,7 @@ impl Bits {
     pub fn remove(&mut self, bit: usize) {
         let word = bit / 64;
         if let Some(opened) = (self.full as usize).checked_sub(word).filter(|opened| *opened > 0) {
-            self.rest.insert_many(0, std::iter::repeat_n(u64::MAX, opened));
+            self.rest.splice(..0, std::iter::repeat_n(u64::MAX, opened));
             self.full = word as u32;
         }
         self.rest[word - self.full as usize] &= !(1 << (bit % 64));

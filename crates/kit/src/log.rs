@@ -95,7 +95,7 @@ impl<C: Clone + Serialize> Log<C> {
 
     pub fn push(&mut self, entry: Entry<C>) {
         let bytes =
-            postcard::to_allocvec(&entry).expect("an entry is plain data, which postcard can always write");
+            postcard::to_vec(&entry).expect("an entry is plain data, which postcard can always write");
         let before = self.fingerprint(self.last_index());
         let fingerprint = twox_hash::XxHash64::oneshot(before, &bytes);
         self.kept.push(Kept { entry, fingerprint });
@@ -180,8 +180,8 @@ mod tests {
         assert_eq!([0, 1, 2, 3].map(|index| log.term(index)), [None, None, Some(1), Some(4)]);
         assert_eq!([2, 3].map(|index| log.get(index).is_some()), [false, true]);
         assert_eq!((log.from(1).count(), log.from(4).count()), (2, 1));
-        let old = postcard::to_allocvec(&whole).unwrap();
-        let new = postcard::to_allocvec(&log).unwrap();
+        let old = postcard::to_vec(&whole).unwrap();
+        let new = postcard::to_vec(&log).unwrap();
         assert!(new.len() < old.len(), "it is no part of the state");
         assert_eq!(log.common_prefix(&whole), 4, "judges still compare all of it");
         assert_eq!(log.recorded(1), whole.get(1));

@@ -30,7 +30,7 @@ pub fn majority(nodes: u64) -> u64 {
 
 /// Given one value per node, returns the largest value that a majority of the nodes have reached.
 pub fn reached_by_majority(values: impl IntoIterator<Item = u64>) -> u64 {
-    let mut sorted: SmallVec<[u64; 32]> = SmallVec::new();
+    let mut sorted: SmallVec<u64, 32> = SmallVec::new();
     for value in values {
         sorted.insert(sorted.partition_point(|other| *other < value), value);
     }

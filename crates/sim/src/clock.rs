@@ -8,18 +8,11 @@ use serde::Serialize;
 use smallvec::SmallVec;
 
 /// An event's logical timestamps: its Lamport time and its vector clock.
-#[derive(Debug, Default, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 pub struct LogicalClock {
     pub lamport: u32,
     /// The vector clock, with one entry per node. Empty if vector clocks are disabled.
-    pub vector: SmallVec<[u32; 8]>,
-}
-
-impl Clone for LogicalClock {
-    fn clone(&self) -> Self {
-        // Copy the entries in bulk. This is a hot path, because every message carries a clock.
-        LogicalClock { lamport: self.lamport, vector: SmallVec::from_slice(&self.vector) }
-    }
+    pub vector: SmallVec<u32, 8>,
 }
 
 /// Which logical clock is shown beside each event, in a lab whose nodes keep their own clocks.
@@ -50,7 +43,7 @@ impl LogicalClock {
     /// derived from each event's recorded cause instead.
     pub fn new(node_count: usize) -> Self {
         let node_count = if node_count > SWARM_THRESHOLD { 0 } else { node_count };
-        LogicalClock { lamport: 0, vector: SmallVec::from_elem(0, node_count) }
+        LogicalClock { lamport: 0, vector: std::iter::repeat_n(0, node_count).collect() }
     }
 
     /// Formats the clock for display beside an event: `4`, `[1,2,1]`, or both.
@@ -118,7 +111,7 @@ mod tests {
         c.tick(NodeId(2));
         assert_eq!((&c.vector[..], c.lamport), (&[1, 2, 1][..], 4));
         a.tick(NodeId(0));
-        let other = LogicalClock { lamport: 0, vector: SmallVec::from_slice(&[0, 2, 0]) };
+        let other = LogicalClock { lamport: 0, vector: SmallVec::from([0, 2, 0]) };
         assert_eq!(a.compare(&other), Causality::Concurrent);
         assert_eq!((b.compare(&c), c.compare(&b)), (Causality::Before, Causality::After));
     }

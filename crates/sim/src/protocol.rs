@@ -119,7 +119,7 @@ pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
 
     /// Whether a handler that turns `before` into `after` has to wait for a stalled disk.
     fn is_write(before: &Self::Disk, after: &Self::Disk) -> bool {
-        postcard::to_extend(before, Vec::new()) != postcard::to_extend(after, Vec::new())
+        postcard::to_vec(before) != postcard::to_vec(after)
     }
     /// Corrects the disk that replaces a wiped one. `new` comes from the roster, so a protocol removes any data
     /// that nodes start with, and copies from `old` whatever isn't really stored on the node.

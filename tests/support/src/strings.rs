@@ -41,7 +41,7 @@ fn extract() -> Cache {
     };
     let all: Cache = source_texts().into_iter().map(entry).collect();
     // If the cache can't be written, the next run is only slower.
-    let _ = fs::write(cache, postcard::to_allocvec(&all).expect("postcard can write plain data"));
+    let _ = fs::write(cache, postcard::to_vec(&all).expect("postcard can write plain data"));
     all
 }
 

@@ -133,7 +133,7 @@ pub struct QuizAnswerOption {
 /// Serialises a message, prefixed with the version and the sender.
 pub fn encode<M: WindowMessage>(message: &M) -> Vec<u8> {
     let mut bytes = vec![VERSION, M::BY];
-    bytes.extend(postcard::to_allocvec(message).expect("a message is plain data, which postcard can write"));
+    bytes.extend(postcard::to_vec(message).expect("a message is plain data, which postcard can write"));
     bytes
 }
 

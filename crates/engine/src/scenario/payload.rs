@@ -124,7 +124,7 @@ fn read_condition((text, value): (String, i64)) -> InitialCondition {
 }
 
 fn written(data: &impl Serialize) -> Vec<u8> {
-    postcard::to_allocvec(data).expect("a scenario is plain data, which postcard can always write")
+    postcard::to_vec(data).expect("a scenario is plain data, which postcard can always write")
 }
 
 /// Appends a checksum to `content` and encodes the result as base64url.

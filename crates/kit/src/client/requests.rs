@@ -122,8 +122,8 @@ mod tests {
         }
         requests.push(7);
         assert_eq!(requests.queued(), QUEUED_MAX - 499);
-        let bytes = postcard::to_allocvec(&requests).expect("plain data");
+        let bytes = postcard::to_vec(&requests).expect("plain data");
         let plain: Vec<i32> = (500..QUEUED_MAX as i32).chain([7]).collect();
-        assert_eq!(bytes, postcard::to_allocvec(&(500_u32, None::<()>, plain)).expect("plain data"));
+        assert_eq!(bytes, postcard::to_vec(&(500_u32, None::<()>, plain)).expect("plain data"));
     }
 }

@@ -143,7 +143,7 @@ mod tests {
                 prop_assert_eq!((map.len(), map.is_empty()), (tree.len(), tree.is_empty()));
                 prop_assert!(map.iter().map(|(key, value)| (key, value)).eq(&tree));
                 prop_assert!((0..2_000).all(|key| map.get(&key) == tree.get(&key)));
-                prop_assert_eq!(postcard::to_allocvec(&map).unwrap(), postcard::to_allocvec(&tree).unwrap());
+                prop_assert_eq!(postcard::to_vec(&map).unwrap(), postcard::to_vec(&tree).unwrap());
             }
         }
     }

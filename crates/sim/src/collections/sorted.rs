@@ -181,7 +181,7 @@ mod tests {
                 prop_assert_eq!((map.get(&key), map.contains(&key)), (tree.get(&key), tree.contains_key(&key)));
             }
             prop_assert_eq!((map.len(), map.is_empty()), (tree.len(), tree.is_empty()));
-            prop_assert_eq!(postcard::to_allocvec(&map).unwrap(), postcard::to_allocvec(&tree).unwrap());
+            prop_assert_eq!(postcard::to_vec(&map).unwrap(), postcard::to_vec(&tree).unwrap());
             prop_assert!(map.iter().map(|(key, value)| (key, value)).eq(&tree));
         }
 

@@ -19,7 +19,6 @@ use crate::network::{DelayRule, LinkKind, NetworkConfig};
 use crate::param::{Config, Param};
 use crate::properties::{MonitorContext, PropertyDescription, PropertyReport};
 use crate::protocol::{Context, HandlerEffects, NodeState, UntypedEffects};
-use postcard::ser_flavors::Size;
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -323,8 +322,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
 
     fn message_size(&self, source: MessageLocation) -> u32 {
         // Messages are plain data, so serialising them can't fail.
-        postcard::serialize_with_flavor(self.existing_message(source), Size::default())
-            .map_or(0, |bytes| bytes as u32)
+        postcard::serialized_size(self.existing_message(source)).map_or(0, |bytes| bytes as u32)
     }
 
     fn message_fields(&self, slot: u32) -> Vec<InspectorField> {
@@ -472,6 +470,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 }
 
-pub fn append_serialized<T: Serialize>(value: &T, out: Vec<u8>) -> Vec<u8> {
-    postcard::to_extend(value, out).expect("a state is plain data, which postcard can always write")
+pub fn append_serialized<T: Serialize>(value: &T, mut out: Vec<u8>) -> Vec<u8> {
+    postcard::to_extend(value, &mut out).expect("a state is plain data, which postcard can always write");
+    out
 }

@@ -42,7 +42,7 @@ impl SearchWorkers {
     pub fn start(&mut self, jobs: &[Job]) -> bool {
         self.stop();
         let worker = |(part, job): (usize, &Job)| {
-            let job = postcard::to_allocvec(job).ok()?;
+            let job = postcard::to_vec(job).ok()?;
             let told = self.told.clone();
             let round = self.round;
             Worker::start(JobKind::Search, &job, move |bytes| {

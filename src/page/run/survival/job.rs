@@ -80,7 +80,7 @@ pub async fn begin(order: Vec<u8>) -> Option<platform::Work> {
             survey.step();
         }
         let report = Report::of(&survey);
-        let bytes = postcard::to_allocvec(&report).expect("a report is plain data, which postcard can write");
+        let bytes = postcard::to_vec(&report).expect("a report is plain data, which postcard can write");
         (bytes, report.is_complete)
     }))
 }

@@ -43,10 +43,10 @@ impl War {
     fn decision(&self, choices: &[Plan], me: NodeId) -> Plan {
         let config = self.config();
         let mut general = General::default();
-        general.heard.insert(Path::from_slice(&[COMMANDER]), self.ordered(choices, me));
+        general.heard.insert(Path::from([COMMANDER]), self.ordered(choices, me));
         for other in config.lieutenants().filter(|other| *other != me) {
             let said = self.passed_on(choices, other, me);
-            general.heard.insert(Path::from_slice(&[COMMANDER, other]), said);
+            general.heard.insert(Path::from([COMMANDER, other]), said);
         }
         general.perceived_order(me, &config)
     }

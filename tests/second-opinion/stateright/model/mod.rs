@@ -93,7 +93,7 @@ thread_local! {
 
 /// Hashes the serialized form of `of` to 128 bits, which makes collisions negligible.
 fn key_of(of: &impl Serialize) -> Key {
-    let bytes = postcard::to_allocvec(of).expect("what protocols keep is plain data");
+    let bytes = postcard::to_vec(of).expect("what protocols keep is plain data");
     let half = |seed| {
         let mut hash = twox_hash::XxHash64::with_seed(seed);
         hash.write(&bytes);

@@ -26,7 +26,7 @@ pub type Start = u32;
 /// A set of starts. Bit s is 1 if the set contains start s.
 type Starts = u32;
 /// A short list, for example with one item per process.
-type Few<T> = SmallVec<[T; 8]>;
+type Few<T> = SmallVec<T, 8>;
 
 #[derive(Clone, Copy, Debug)]
 pub struct Valence {
@@ -191,7 +191,7 @@ fn play_round(start: Start, past: &[Past], config: &Config) -> Ends {
 /// Phase 1: returns each proposal that a process can make, with the values that it can then fall back on.
 fn proposals(place: usize, past: &Past, reports: &[Vote], config: &Config) -> Few<(Vote, Outcomes)> {
     if let Some((vote, other)) = past.proposed {
-        return Few::from_slice(&[(vote, just(other))]);
+        return Few::from([(vote, just(other))]);
     }
     let mut options: Few<(Vote, Outcomes)> = Few::new();
     for quorum in quorums(place, past.heard[0], config) {

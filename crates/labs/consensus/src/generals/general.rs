@@ -77,7 +77,7 @@ impl General {
             Plan::Retreat => &story::ORDERS_RETREAT,
         };
         narrate!(cx, sentence);
-        let path = Path::from_slice(&[COMMANDER]);
+        let path = Path::from([COMMANDER]);
         announce(self.day, &path, plan, cx);
     }
 
@@ -138,7 +138,7 @@ impl General {
     /// Returns the order that this lieutenant would obey, given the reports received so far.
     pub fn perceived_order(&self, me: NodeId, config: &super::Config) -> Plan {
         if !config.compare {
-            return self.heard.get(&Path::from_slice(&[COMMANDER])).copied().unwrap_or_default();
+            return self.heard.get(&Path::from([COMMANDER])).copied().unwrap_or_default();
         }
         if config.signed { signed::choice(self) } else { oral::majority(self, me, config) }
     }

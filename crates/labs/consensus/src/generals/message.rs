@@ -39,7 +39,7 @@ impl From<Plan> for Value {
 }
 
 /// The generals that an order has passed through, starting with the commander.
-pub type Path = SmallVec<[NodeId; 4]>;
+pub type Path = SmallVec<NodeId, 4>;
 
 /// An order and the chain of generals who vouch for it, back to the commander. In SM(m) each of them has signed it.
 #[derive(Clone, Debug, Serialize)]

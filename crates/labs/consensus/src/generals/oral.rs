@@ -8,7 +8,7 @@ use netsplit_sim::{NodeId, Value, ran};
 /// Step 2 of OM(m): returns the orders to relay. The lieutenant acts as the commander in OM(m − 1) for each
 /// order of this round. An order that didn't arrive counts as RETREAT.
 pub fn all_orders(general: &General, me: NodeId, config: &Config) -> Vec<(Path, Plan)> {
-    let mut paths = vec![Path::from_slice(&[COMMANDER])];
+    let mut paths = vec![Path::from([COMMANDER])];
     for _ in 1..general.round {
         let longer =
             |path: &Path| others(path, me, config).map(|next| extended(path, next)).collect::<Vec<_>>();
@@ -20,7 +20,7 @@ pub fn all_orders(general: &General, me: NodeId, config: &Config) -> Vec<(Path, 
 /// Step 3 of OM(m): takes a majority vote over the order received directly from the commander and the orders
 /// that the other lieutenants received. Each of the latter is determined recursively by OM(m − 1).
 pub fn majority(general: &General, me: NodeId, config: &Config) -> Plan {
-    resolve(general, &Path::from_slice(&[COMMANDER]), me, config)
+    resolve(general, &Path::from([COMMANDER]), me, config)
 }
 
 /// Reports the outermost vote of [`majority`], which has no context because the picture calls it too.
@@ -30,7 +30,7 @@ pub fn report_majority(general: &General, cx: &mut Context) {
     if cx.config.traitors > 0 {
         ran!(cx, "other-votes");
     }
-    ran!(cx, "majority", tally(&votes(general, &Path::from_slice(&[COMMANDER]), cx.me, cx.config)));
+    ran!(cx, "majority", tally(&votes(general, &Path::from([COMMANDER]), cx.me, cx.config)));
 }
 
 fn tally(votes: &[Plan]) -> Value {

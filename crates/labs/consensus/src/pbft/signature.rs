@@ -123,7 +123,7 @@ impl fmt::Display for Digest {
 
 /// Hashes a request or the service state.
 pub fn hash(what: &impl Serialize) -> u64 {
-    let bytes = postcard::to_allocvec(what).expect("it is plain data, which postcard can always write");
+    let bytes = postcard::to_vec(what).expect("it is plain data, which postcard can always write");
     twox_hash::XxHash64::oneshot(0, &bytes)
 }
 

@@ -43,7 +43,7 @@ pub struct Letter {
     pub stamp: Stamp,
     pub letter: char,
     /// The sorted ids of the operations that deleted this letter.
-    deletions: SmallVec<[Dot; 1]>,
+    deletions: SmallVec<Dot, 1>,
 }
 
 /// The text. Cheap to clone: letters are shared until they change.
@@ -213,7 +213,7 @@ fn within(runs: &[Run], stamp: Stamp) -> bool {
 }
 
 /// Inserts `deletion` into a sorted list, unless it is already there.
-fn add(deletions: &mut SmallVec<[Dot; 1]>, deletion: Dot) {
+fn add(deletions: &mut SmallVec<Dot, 1>, deletion: Dot) {
     let place = deletions.partition_point(|other| *other < deletion);
     if deletions.get(place) != Some(&deletion) {
         deletions.insert(place, deletion);

@@ -5,7 +5,7 @@ use super::Config;
 use super::work::{Purpose, Saga, Step};
 use netsplit_sim::{NodeId, SortedMap};
 use serde::Serialize;
-use smallvec::{SmallVec, smallvec};
+use smallvec::SmallVec;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub enum Account {
@@ -30,7 +30,7 @@ impl Account {
 }
 
 /// The amounts that a step adds to the accounts it affects.
-type Changes = SmallVec<[(Account, i64); 2]>;
+type Changes = SmallVec<(Account, i64), 2>;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Books(SortedMap<Account, i64>);
@@ -84,12 +84,12 @@ impl Books {
 fn changes_of(saga: Saga, step: Step, price: i64) -> Changes {
     match (saga.purpose, step) {
         (Purpose::Buy { customer, .. }, Step::Payment) => {
-            smallvec![(Account::Customer(customer), -price), (Account::Till, price)]
+            Changes::from([(Account::Customer(customer), -price), (Account::Till, price)])
         }
-        (Purpose::Buy { .. }, Step::Inventory) => smallvec![(Account::Shelf, -1)],
-        (Purpose::Buy { .. }, Step::Shipping) => smallvec![(Account::Sent, 1)],
-        (Purpose::Restock, Step::Payment) => smallvec![(Account::Till, -price)],
-        (Purpose::Restock, Step::Inventory) => smallvec![(Account::Shelf, 1)],
-        (Purpose::Restock, Step::Shipping) => smallvec![],
+        (Purpose::Buy { .. }, Step::Inventory) => Changes::from([(Account::Shelf, -1)]),
+        (Purpose::Buy { .. }, Step::Shipping) => Changes::from([(Account::Sent, 1)]),
+        (Purpose::Restock, Step::Payment) => Changes::from([(Account::Till, -price)]),
+        (Purpose::Restock, Step::Inventory) => Changes::from([(Account::Shelf, 1)]),
+        (Purpose::Restock, Step::Shipping) => Changes::new(),
     }
 }

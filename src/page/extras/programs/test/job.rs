@@ -53,7 +53,7 @@ impl Job {
     /// Returns what [`begin_in_worker`] reads. The session is JSON, because postcard can't read tagged requests.
     pub fn message(&self, module: &[u8]) -> Option<Vec<u8>> {
         let header = (self.lab.to_string(), serde_json::to_string(&self.session).ok()?);
-        Some([&postcard::to_allocvec(&header).ok()?, module].concat())
+        Some([&postcard::to_vec(&header).ok()?, module].concat())
     }
 
     /// Each stretch of the work yields a list of [`Update`]s in JSON.

@@ -99,7 +99,7 @@ impl Contents {
                 Contents {
                     name,
                     labs: vec![lab],
-                    lesson: postcard::to_allocvec(&lesson).ok()?,
+                    lesson: postcard::to_vec(&lesson).ok()?,
                     lesson_pages: vec![
                         route::lesson_source_address(&which, 0),
                         route::handout_address(&which),

@@ -60,7 +60,8 @@ pub fn rewrite(
         if let Some(label) = branch {
             InstructionSink::new(&mut code).br(label);
         } else {
-            code.extend_from_slice(&original[offset - base..operators.original_position() - base]);
+            let end = operators.original_position();
+            code.extend_from_slice(&original[(offset - base) as usize..(end - base) as usize]);
         }
         let code = &mut InstructionSink::new(&mut code);
         match operator {

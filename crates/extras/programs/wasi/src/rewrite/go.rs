@@ -54,7 +54,7 @@ impl Runtime {
         let poll_import = outline.imports.iter().position(|&name| name == "poll_oneoff")? as u32;
         let poll_wrapper = (outline.imports.len() as u32..).take(outline.bodies.len()).find(|&index| {
             body(index, &go_function).is_some_and(|body| {
-                body.range().len() <= WRAPPER_BYTES_MAX && callees(body).eq([poll_import])
+                body.as_bytes().len() <= WRAPPER_BYTES_MAX && callees(body).eq([poll_import])
             })
         })?;
 

@@ -96,9 +96,9 @@ impl<'a> Outline<'a> {
 /// How much of a payload is validated in one go. Data is only copied, and code arrives one function at a time.
 fn unsliced_bytes(payload: &Payload) -> usize {
     match payload {
-        Payload::CodeSectionEntry(body) => body.range().len(),
+        Payload::CodeSectionEntry(body) => body.as_bytes().len(),
         Payload::CodeSectionStart { .. } | Payload::DataSection(_) | Payload::CustomSection(_) => 0,
-        _ => payload.as_section().map_or(0, |(_, range)| range.len()),
+        _ => payload.as_section().map_or(0, |(_, range)| (range.end - range.start) as usize),
     }
 }
 

@@ -6,7 +6,7 @@
 use super::meter::add;
 use crate::globals::{GOROUTINE, PAUSE, POLLS, PREEMPTED, STACK_POINTER, SUSPENDED};
 use std::collections::BTreeSet;
-use wasm_encoder::{BlockType, InstructionSink, MemArg};
+use wasm_encoder::{BlockType, InstructionSink, MemArg, MemArgTarget};
 
 /// A loop that keeps calling one of these is waiting for another goroutine, or for time to pass.
 const POLLING: &[&str] = &["runtime.selectgo", "runtime.selectnbrecv", "runtime.selectnbsend", "time.Since"];
@@ -86,5 +86,5 @@ fn call(code: &mut InstructionSink, function: u32) {
 }
 
 const fn word(offset: u64) -> MemArg {
-    MemArg { offset, align: 0, memory_index: 0 }
+    MemArg { offset, align: 0, target: MemArgTarget::Memory(0), ordering: None }
 }

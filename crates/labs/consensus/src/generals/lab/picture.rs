@@ -31,7 +31,7 @@ fn order_known_to(world: &World, general: NodeId) -> Option<Plan> {
     if general == COMMANDER {
         return state.obeys;
     }
-    Some(state.heard.get(&Path::from_slice(&[COMMANDER])).copied().unwrap_or_default())
+    Some(state.heard.get(&Path::from([COMMANDER])).copied().unwrap_or_default())
 }
 
 /// Returns the orders and first-hand reports that have arrived today, with the lies first.
@@ -129,7 +129,7 @@ fn reasons(general: &General, me: NodeId, config: &Config) -> [Part; 2] {
         Some(_) if config.signed => reason(t!("one signed order")),
         Some(_) => {
             let voters = [COMMANDER].into_iter().chain(config.lieutenants().filter(|other| *other != me));
-            let votes = oral::votes(general, &Path::from_slice(&[COMMANDER]), me, config);
+            let votes = oral::votes(general, &Path::from([COMMANDER]), me, config);
             tallies(&voters.zip(votes).collect::<Vec<_>>(), config)
         }
         None => {
@@ -152,7 +152,7 @@ fn default_votes(general: &General, me: NodeId, config: &Config) -> Option<Note>
 }
 
 fn has_missed_order(general: &General) -> bool {
-    general.round > 1 && !general.heard.contains(&Path::from_slice(&[COMMANDER]))
+    general.round > 1 && !general.heard.contains(&Path::from([COMMANDER]))
 }
 
 /// Returns a tally for each plan. An attack needs a majority, so a tie is enough for a retreat.
