@@ -65,8 +65,7 @@ async fn begin_search(job: Vec<u8>) -> Option<platform::Work> {
     let mut session = resolve::BEGIN.load().await.inspect_err(platform::warn).ok()?(job);
     Some(Box::new(move |enough| {
         let update = session.work(enough);
-        let bytes =
-            postcard::to_vec(&update).expect("an update is plain data, which postcard can write");
+        let bytes = postcard::to_vec(&update).expect("an update is plain data, which postcard can write");
         (bytes, update.over)
     }))
 }

@@ -237,7 +237,7 @@ fn answers(player: &Player) -> Vec<String> {
 fn visible_text(player: &Player) -> String {
     let picture = format!("{:?}", player.world().picture()).replace("\\\"", "");
     let strings: Vec<_> = picture.split('"').skip(1).step_by(2).collect();
-    let button = player.world().work().map(|work| work.label).unwrap_or_default();
+    let button = player.world().work().map_or_default(|work| work.label);
     format!("{} {button} {}", strings.join(" "), player.status().text())
 }
 

@@ -11,7 +11,7 @@ const SIZES: [(&str, (f64, f64)); 2] = [("laptop", (1108.0, 640.0)), ("phone", (
 
 /// Returns the sentence below the stage, or nothing if none is shown.
 pub fn sentence(player: &Player) -> String {
-    player.sentence().map(|told| told.line.plain_text(player.node_titles())).unwrap_or_default()
+    player.sentence().map_or_default(|told| told.line.plain_text(player.node_titles()))
 }
 
 /// Saves the status and the stage as SVG, and the sentence as text.

@@ -199,7 +199,7 @@ impl Trial<'_> {
             .into_iter()
             .find(|verdict| verdict.standing == PropertyStatus::Violated && verdict.causes.is_empty())?;
         let line = verdict.violation.map(|violation| violation.line).or(verdict.awaited);
-        let text = line.map(|line| line.plain_text(world.node_names())).unwrap_or_default();
+        let text = line.map_or_default(|line| line.plain_text(world.node_names()));
         Some((verdict.property.label.id().to_owned(), text))
     }
 

@@ -54,7 +54,8 @@ fn lines(shapes: &[Shape]) -> Vec<Route> {
         Shape::Path(data, _) => {
             let numbers: Vec<f64> =
                 data.split(['M', 'L', 'C', ' ']).filter_map(|it| it.parse().ok()).collect();
-            let points: Vec<Point> = numbers.chunks_exact(2).map(|it| Point::new(it[0], it[1])).collect();
+            let points: Vec<Point> =
+                numbers.as_chunks::<2>().0.iter().map(|it| Point::new(it[0], it[1])).collect();
             match points[..] {
                 [a, b] => vec![Route::Straight(a, b)],
                 [a, b, c, d] if data.contains('C') => vec![Route::Curve([a, b, c, d])],

@@ -276,7 +276,7 @@ fn advised_settings(text: &str) -> Vec<&str> {
     let pieces: Vec<&str> = text.split(['“', '”']).collect();
     let follows_verb =
         |before: &str| VERBS.iter().any(|verb| before.trim_end().to_lowercase().ends_with(verb));
-    let quoted = pieces.chunks_exact(2).filter(|pair| follows_verb(pair[0]));
+    let quoted = pieces.as_chunks::<2>().0.iter().filter(|pair| follows_verb(pair[0]));
     quoted.map(|pair| pair[1]).filter(|name| !name.contains('{')).collect()
 }
 

@@ -23,7 +23,7 @@ pub fn listings(algorithm: &Algorithm) -> String {
 }
 
 fn sections<'a>(algorithm: &'a Algorithm, variant: Option<&Variant>) -> Vec<Section<'a>> {
-    let shown = algorithm.shown(&|key| variant.map(|it| it.setting(key)).unwrap_or_default());
+    let shown = algorithm.shown(&|key| variant.map_or_default(|it| it.setting(key)));
     let lines: Vec<&Line> = shown.into_iter().map(|(_, line)| line).collect();
     lines.chunk_by(|_, next| !next.is_heading()).map(<[_]>::to_vec).collect()
 }

@@ -68,8 +68,7 @@ pub fn event(trace: &Trace, what: EventKind, names: &[String]) -> String {
 /// the second says what happened and when.
 pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String; 2]> {
     let record = trace.event(n)?;
-    let epoch =
-        record.glyph.epoch.map(|epoch| format!(" {}{}", epoch.mark, epoch.number)).unwrap_or_default();
+    let epoch = record.glyph.epoch.map_or_default(|epoch| format!(" {}{}", epoch.mark, epoch.number));
     let clock = Value::Clock(record.displayed_logical_clock().vector.to_vec()).display_text(names);
     let first = format!("{} {}{epoch} {clock}", name(names, record.node), record.glyph.role.text());
     Some([first, format!("{} · {}", happened(trace, n, names), milliseconds(record.at))])
@@ -78,7 +77,7 @@ pub fn event_caption(trace: &Trace, n: u64, names: &[String]) -> Option<[String;
 /// Formats an event's Lamport clock for use in the selected event's caption.
 pub fn lamport(trace: &Trace, n: u64) -> String {
     let said = |clock: u32| t!("Lamport {clock}", clock);
-    trace.event(n).map(|record| said(record.displayed_logical_clock().lamport)).unwrap_or_default()
+    trace.event(n).map_or_default(|record| said(record.displayed_logical_clock().lamport))
 }
 
 /// Returns a message's two-line caption. The first line gives its label and link, and the second gives its

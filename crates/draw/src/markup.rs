@@ -121,7 +121,7 @@ impl From<&String> for Markup {
 
 impl<T: Into<Markup>> From<Option<T>> for Markup {
     fn from(part: Option<T>) -> Self {
-        part.map(Into::into).unwrap_or_default()
+        part.map_or_default(Into::into)
     }
 }
 

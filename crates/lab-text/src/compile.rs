@@ -25,7 +25,7 @@ pub fn compile_lab(lab: &LabText) -> String {
         legend = pairs(&lab.legend),
         summary = format!("{}\n{}", lab.about.group.value, lab.about.hook.value),
         contents = contents(lab),
-        product = lab.product.as_ref().map(product_card).unwrap_or_default(),
+        product = lab.product.as_ref().map_or_default(product_card),
     )
 }
 

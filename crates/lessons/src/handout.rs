@@ -119,7 +119,7 @@ fn asked<F>(question: &Question, guide: &Guide, player: &Player, said: Vec<Said>
         Answers::Node { .. } => &[],
     };
     let right = (0..choices.len()).filter(|place| choices[*place].right).collect();
-    let told = guide.feedback(player).map(|(_, words)| words).unwrap_or_default();
+    let told = guide.feedback(player).map_or_default(|(_, words)| words);
     Asked {
         text: guide.asked(&question.text, player),
         choices: choices.iter().map(|choice| guide.asked(&choice.text, player)).collect(),

@@ -30,7 +30,7 @@ pub fn highlights(guide: &Guide) -> Highlights {
         pointed: guide.focus().to_vec(),
         rings: guide.rings().to_vec(),
         is_outline: guide.is_outline(),
-        ..guide.lesson().staging.as_ref().map(staging::highlights).unwrap_or_default()
+        ..guide.lesson().staging.as_ref().map_or_default(staging::highlights)
     }
 }
 

@@ -129,7 +129,7 @@ impl dyn Sim {
 
     /// Returns the inputs that ask for a need to be met, as the status does in its forecasts.
     pub fn inputs_for(&self, need: crate::Need) -> Vec<Input> {
-        self.service().map(|system| system.request(need).inputs).unwrap_or_default()
+        self.service().map_or_default(|system| system.request(need).inputs)
     }
 
     /// If the run is stuck, returns a message that explains why and suggests a fix.

@@ -106,7 +106,7 @@ impl Failure {
         let mut settled = vec![NodeSet::default(); self.sides.len()];
         if self.kind == Kind::SiteLoss {
             let site = self.sides[0].iter().find_map(|host| cluster.site_of(host));
-            return vec![vec![site.map(|site| cluster.clients_lost_with(site)).unwrap_or_default()]];
+            return vec![vec![site.map_or_default(|site| cluster.clients_lost_with(site))]];
         }
         if !self.kind.is_split() {
             return vec![settled];

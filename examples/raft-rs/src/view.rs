@@ -41,7 +41,7 @@ pub fn narrate_write(new: &Store, cx: &mut Context<Server>) {
 
 impl ProtocolView for Server {
     fn glyph(node: &NodeContext<Self>) -> Glyph {
-        let (role, shape, tone) = match node.state.map(|server| server.role).unwrap_or_default() {
+        let (role, shape, tone) = match node.state.map_or_default(|server| server.role) {
             StateRole::Follower => ("follower", GlyphShape::Plain, Tone::Follow),
             StateRole::PreCandidate => ("pre-candidate", GlyphShape::Hand, Tone::Candidate),
             StateRole::Candidate => ("candidate", GlyphShape::Hand, Tone::Candidate),

@@ -300,8 +300,7 @@ fn is_scenario(path: &Path) -> bool {
 /// A scenario that plays a challenge and its solution.
 fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
     let mut scenario = preset::from_challenge(lab, id).map_err(|why| why.to_string())?;
-    let solution =
-        lab.challenge(id).map(|challenge| preset::inputs(lab, challenge.solution)).unwrap_or_default();
+    let solution = lab.challenge(id).map_or_default(|challenge| preset::inputs(lab, challenge.solution));
     scenario.inputs.extend(
         solution.into_iter().map(|(at, input)| TimedInput { when: When::after_all_events_at(at), input }),
     );

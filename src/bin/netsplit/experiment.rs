@@ -211,12 +211,12 @@ fn row(kind: Kind, tally: &Tally, published: Option<PublishedFigure>) -> Vec<Str
         let found = tally.possibility(ways);
         let agrees = found.and_then(|found| found.agrees(published));
         let agrees = agrees.map_or("–", |agrees| if agrees { t!("yes") } else { t!("no") });
-        return vec![found.map(Possibility::word).map(tr).unwrap_or_default().to_owned(), agrees.to_owned()];
+        return vec![found.map(Possibility::word).map_or_default(tr).to_owned(), agrees.to_owned()];
     }
     if kind == Kind::Shares {
         let interval = wilson(tally.happened, tally.count);
         let interval = interval.map(|ci| format!("{} – {}", percent(ci.low), percent(ci.high)));
-        return vec![tally.share().map(percent).unwrap_or_default(), interval.unwrap_or_default()];
+        return vec![tally.share().map_or_default(percent), interval.unwrap_or_default()];
     }
     let places = if kind == Kind::Times { 1 } else { 4 };
     let value = |value: Option<f64>| {

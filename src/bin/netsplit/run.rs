@@ -101,7 +101,7 @@ fn finish(scenario: Scenario, args: &Args) -> Result<String, String> {
     Ok(if args.json {
         to_json(&ran, why.as_ref())
     } else {
-        to_text(&ran) + &why.as_ref().map(Explanation::to_text).unwrap_or_default()
+        to_text(&ran) + &why.as_ref().map_or_default(Explanation::to_text)
     })
 }
 

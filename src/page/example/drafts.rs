@@ -50,7 +50,7 @@ impl Work {
 
     /// Returns the address that opens this work, as a state of `draft`.
     pub fn address(&self, draft: Option<&Draft>) -> String {
-        let draft = draft.map(|draft| format!("&draft={}", draft.id)).unwrap_or_default();
+        let draft = draft.map_or_default(|draft| format!("&draft={}", draft.id));
         format!("{ADDRESS}{}{draft}", self.query())
     }
 }
@@ -81,7 +81,7 @@ impl Draft {
     }
 
     fn write(&self) {
-        let changed = self.changed_ms.map(|time| format!("&changed={time}")).unwrap_or_default();
+        let changed = self.changed_ms.map_or_default(|time| format!("&changed={time}"));
         let undone = if self.is_undone { "&undone" } else { "" };
         records::write(&format!("{KEY}{}", self.id), format!("{}{changed}{undone}", self.work.query()));
     }

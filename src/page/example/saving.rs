@@ -15,7 +15,7 @@ impl ExampleEditor {
     pub(super) fn work(&self, playback: &Playback) -> Option<Work> {
         self.has_work().then(|| Work {
             text: self.payload.clone(),
-            run: self.loose_run(playback).map(|run| run_link::encode(&run)).unwrap_or_default(),
+            run: self.loose_run(playback).map_or_default(|run| run_link::encode(&run)),
             caption: if self.caption.is_empty() { String::new() } else { link::encode(&self.caption) },
             unfinished: self.unfinished.clone(),
         })

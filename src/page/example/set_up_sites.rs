@@ -195,8 +195,7 @@ impl Forms<'_> {
         let usual = format!("{}–{}", ms(network.delay_min), ms(network.delay_max));
         let field = |(one, other): (usize, usize)| {
             let id = delay_id(one, other);
-            let given =
-                || self.set_up.start.delay_between(&names[one], &names[other]).map(ms).unwrap_or_default();
+            let given = || self.set_up.start.delay_between(&names[one], &names[other]).map_or_default(ms);
             let value = self.typed(&id).map_or_else(given, |typed| typed.text.clone());
             let mistake = self.mistake_id(&id);
             html! {

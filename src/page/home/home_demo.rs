@@ -350,7 +350,7 @@ impl Run {
             Event::Stage(Msg::Act(input)) => self.act(input),
             Event::Accept => {
                 let invitation = self.caption.take().and_then(|caption| caption.invitation);
-                for input in invitation.map(|invitation| invitation.inputs).unwrap_or_default() {
+                for input in invitation.map_or_default(|invitation| invitation.inputs) {
                     self.act(input);
                 }
                 self.should_play = true;

@@ -240,7 +240,7 @@ impl Component for LabPage {
             player.timeline.playhead.quick_digest()
         };
         let styled = CONTROLS.get().filter(|_| platform::has_panel_styles());
-        let mut controls = styled.map(|controls| (controls.render)(self, ctx)).unwrap_or_default();
+        let mut controls = styled.map_or_default(|controls| (controls.render)(self, ctx));
         let dialog = std::mem::take(&mut controls.dialog);
         let spoken_faults = std::mem::take(&mut controls.spoken_faults);
         let pseudocode = controls.pseudocode.take();
@@ -292,7 +292,7 @@ fn open_run(route: &Route, place: &HostMode) -> (Playback, Option<Box<dyn Active
         }
         Route::Lesson { which, step } => {
             let open = OPEN_LESSON.get().expect("the application has loaded what gives lessons");
-            let given = place.figure().map(|figure| figure.given.clone()).unwrap_or_default();
+            let given = place.figure().map_or_default(|figure| figure.given.clone());
             let (active_lesson, player) =
                 open(which, *step, &given).expect("the application has looked at the lesson");
             (Playback::from_player(player), Some(active_lesson))

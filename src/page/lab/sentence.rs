@@ -65,7 +65,7 @@ pub fn Sentence(props: &SentenceProps) -> Html {
         let text = is_quiet.then(|| before_the_story(&player));
         html! { <p class="quiet">{ text }</p> }
     };
-    let yours = own.as_ref().map(|own| own_action_view(own, record, titles)).unwrap_or_default();
+    let yours = own.as_ref().map_or_default(|own| own_action_view(own, record, titles));
     html! {
         <div class={class!("latest", is_long.then_some("long"), own.is_some().then_some("with-yours"))}>
             { yours }

@@ -12,7 +12,7 @@ pub fn run_status_view((handle, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
     let player = handle.get();
     let value = |key: &str| {
         let param = player.lab().param(key).ok().zip(player.world().setting(key));
-        param.map(|(param, value)| marked(param.format_plain(value))).unwrap_or_default()
+        param.map_or_default(|(param, value)| marked(param.format_plain(value)))
     };
     let repairs = queries::inputs_that_heal(&player.timeline);
     let chip = |setting: &str, name: &'static str, value: String| {

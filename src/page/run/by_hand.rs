@@ -115,7 +115,7 @@ fn round_view(props: &Props, round: Option<&Round>, left_out: &UseStateHandle<No
             })
         }))
     };
-    let nodes = round.map(Round::nodes).unwrap_or_default();
+    let nodes = round.map_or_default(Round::nodes);
     html! {
         <div class="hand-round">
             <div role="group" aria-label={words.clone()}><b>{ words.as_deref().unwrap_or_default() }</b><>{ for nodes.iter().map(choice) }</></div>

@@ -39,8 +39,8 @@ pub fn status_line_view(player: &Player, voice: Voice<'_>, dispatch: Option<&Cal
     });
     // The states that a seek passes through aren't news.
     let parts = (!player.timeline.is_catching_up())
-        .then(|| line.as_ref().map(|line| spoken_parts(&line.report, voice)).unwrap_or_default());
-    let line = line.map(|line| memo_view(line, line_view)).unwrap_or_default();
+        .then(|| line.as_ref().map_or_default(|line| spoken_parts(&line.report, voice)));
+    let line = line.map_or_default(|line| memo_view(line, line_view));
     html! { <>{ line }<LiveRegions {parts} /></> }
 }
 

@@ -77,11 +77,11 @@ impl Component for AnswerPanel {
             (None, Question::Event(event)) => Some(event),
             _ => None,
         };
-        let steps = event.map(|event| events_behind(&player, event)).unwrap_or_default();
+        let steps = event.map_or_default(|event| events_behind(&player, event));
         let is_about_status = matches!(question, Question::Status | Question::Service);
         let report = is_about_status.then(|| player.status_report()).flatten();
         AnswerPanel {
-            broken_assumptions: report.map(|report| report.broken_assumptions.clone()).unwrap_or_default(),
+            broken_assumptions: report.map_or_default(|report| report.broken_assumptions.clone()),
             title: inquiry
                 .as_ref()
                 .map_or_else(|| t!("What led to this").to_owned(), |inquiry| inquiry.title.clone()),

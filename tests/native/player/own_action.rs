@@ -40,7 +40,7 @@ fn fate(player: &Player) -> Option<Fate> {
 }
 
 fn text(player: &Player) -> String {
-    player.own_action().map(|own| own.text(player.node_titles())).unwrap_or_default()
+    player.own_action().map_or_default(|own| own.text(player.node_titles()))
 }
 
 fn work_count(player: &Player) -> usize {

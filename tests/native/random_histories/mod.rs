@@ -52,7 +52,7 @@ pub fn history(seed: u64, shape: Shape) -> History {
         let op = &mut history.operations[place];
         let (state, answer) = states[op.key].step(&op.call).expect("a store has a step for each");
         states[op.key] = state;
-        op.answer = Some(answer).filter(|_| op.completed != u64::MAX);
+        op.answer = (op.completed != u64::MAX).then_some(answer);
     }
     let calls = sorted_indices(history.operations.iter().map(|op| op.invoked));
     history.operations = calls.into_iter().map(|place| history.operations[place].clone()).collect();

@@ -69,7 +69,7 @@ fn strict_quorums(dice: &mut Dice) -> System {
     let reads = between(dice, replicas + 1 - writes, replicas);
     let mut quorums = Vec::new();
     // A one-letter key hashes to its character code.
-    for hash in [b'x', b'y'].map(usize::from) {
+    for hash in b"xy".map(usize::from) {
         for needed in [reads, reads.max(writes)] {
             quorums
                 .push(Quorum { replicas: (hash..hash + replicas).map(|it| it % servers).collect(), needed });

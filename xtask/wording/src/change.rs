@@ -150,7 +150,7 @@ fn unknown(occurrences: &[Occurrence], old: &str) -> String {
         let known = words(&found.text.text);
         // The fraction of words that the two strings have in common, in tenths.
         let alike = 10 * known.intersection(&wanted).count() / known.union(&wanted).count().max(1);
-        let context = found.context.as_ref().map(|context| format!("{context}: ")).unwrap_or_default();
+        let context = found.context.as_ref().map_or_default(|context| format!("{context}: "));
         near.push((alike, format!("{context}{}", found.text.text)));
     }
     near.sort_by(|one, other| other.0.cmp(&one.0).then_with(|| one.1.cmp(&other.1)));

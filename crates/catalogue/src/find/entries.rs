@@ -218,7 +218,7 @@ fn section(line: &str) -> Option<Entry> {
         (Some(_), Some(_)) => (Kind::Section, t!("Chapter")),
     };
     let entry = Entry::new(kind, title, label, href.to_owned());
-    Some(Entry { labs: lab.map(place_of).unwrap_or_default(), keywords, text, ..entry })
+    Some(Entry { labs: lab.map_or_default(place_of), keywords, text, ..entry })
 }
 
 fn terms() -> Vec<Entry> {

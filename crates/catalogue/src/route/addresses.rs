@@ -34,7 +34,7 @@ pub fn start_address(scenario: &Scenario) -> Result<String, RouteError> {
     // A query has no way to say these lines.
     if scenario.settings.given().ne(begun.settings.given()) {
         let Scenario { settings, seed, inputs, .. } = scenario.clone();
-        let sites = lab.build(&settings, seed).map(|world| world.sites().to_vec()).unwrap_or_default();
+        let sites = lab.build(&settings, seed).map_or_default(|world| world.sites().to_vec());
         let mut delays = site_delays::inputs(&site_delays::read(&inputs, &sites), lab, &settings);
         delays.retain(|delay| !begun.inputs.contains(delay) && begun.goal.is_none());
         let inputs = [delays, begun.inputs.clone()].concat();

@@ -140,7 +140,7 @@ impl Reader {
     }
 
     fn step(&mut self, line: u32, step: &Value, answered: bool) -> Result<Step, Reason> {
-        let parts = step.as_array().map(Vec::as_slice).unwrap_or_default();
+        let parts = step.as_array().map_or_default(Vec::as_slice);
         let (Some(Value::String(f)), Some(name), value) = (parts.first(), parts.get(1), parts.get(2)) else {
             return Err(wrong("value", WANTED, Some(step)));
         };

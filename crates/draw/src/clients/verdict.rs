@@ -46,7 +46,7 @@ pub fn judgement(history: &SharedVec<Operation>, model: Model) -> Option<Judgeme
         return None;
     }
     let verdict = judge_operations(history, model, LIMIT);
-    let weaker = History::of_run(history, model).map(|history| weaker(&history)).unwrap_or_default();
+    let weaker = History::of_run(history, model).map_or_default(|history| weaker(&history));
     let places = places(history, &verdict.points);
     Some(Judgement { verdict, places, weaker })
 }

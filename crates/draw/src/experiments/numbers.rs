@@ -83,7 +83,7 @@ fn row(plan: &Plan, point: i64, tallies: &[Tally]) -> Row {
         let drawn = drawn(measure.kind, tally, x, plan.published(point, index));
         cells.extend(cells_of(measure, tally, &drawn));
         fields.extend(csv_fields(measure.kind, tally));
-        fields.push(drawn.published.map(|figure| csv_figure(figure, measure.kind)).unwrap_or_default());
+        fields.push(drawn.published.map_or_default(|figure| csv_figure(figure, measure.kind)));
         chart_data.push(drawn);
     }
     Row { label: plan.label(point), trials, cells, fields, x, drawn: chart_data }

@@ -76,8 +76,8 @@ impl Gif {
             if old_row == Some(row) {
                 continue;
             }
-            let mut old = old_row.unwrap_or_default().chunks_exact(4);
-            let changed = (0..).zip(row.chunks_exact(4)).filter(|(_, pixel)| old.next() != Some(pixel));
+            let mut old = old_row.unwrap_or_default().as_chunks::<4>().0.iter();
+            let changed = (0..).zip(row.as_chunks::<4>().0).filter(|(_, pixel)| old.next() != Some(pixel));
             changes.extend(changed.map(|(x, pixel)| Change { x, y, colour: colour_of(pixel) }));
         }
         changes
@@ -213,12 +213,14 @@ mod tests {
             let frame = decoder.read_next_frame().unwrap().expect("there is one for each different picture");
             assert_eq!(frame.delay, frames * FRAME_CENTISECONDS);
             let [left, top, width] = [frame.left, frame.top, frame.width].map(usize::from);
-            for (i, new) in frame.buffer.chunks_exact(4).enumerate().filter(|(_, new)| new[3] > 0) {
+            for (i, new) in frame.buffer.as_chunks::<4>().0.iter().enumerate().filter(|(_, new)| new[3] > 0) {
                 let start = 4 * ((top + i / width) * 64 + left + i % width);
                 shown[start..start + 4].copy_from_slice(new);
             }
             // Frequent colours must be exact, and the rest must be close.
-            for (i, (got, wanted)) in shown.chunks_exact(4).zip(picture(at).chunks_exact(4)).enumerate() {
+            for (i, (got, wanted)) in
+                shown.as_chunks::<4>().0.iter().zip(picture(at).as_chunks::<4>().0).enumerate()
+            {
                 let error = got.iter().zip(wanted).map(|(a, b)| a.abs_diff(*b)).max();
                 assert!(
                     error <= Some(if (20..28).contains(&(i / 64)) { 32 } else { 0 }),

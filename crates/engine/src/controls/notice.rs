@@ -166,8 +166,7 @@ impl Notice {
         if let Some(verdict) = queries::missed_deadline(&player.timeline) {
             let label = verdict.property.label;
             let event = player.current_instant().events;
-            let missing =
-                verdict.awaited.map(|line| line.plain_text(player.node_titles())).unwrap_or_default();
+            let missing = verdict.awaited.map_or_default(|line| line.plain_text(player.node_titles()));
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
             let cause = describe(&verdict.causes);

@@ -15,7 +15,7 @@ impl Lab {
 
     /// Returns the value that a parameter has unless it is set: the product's default, or else the lab's.
     pub fn default_of(&self, param: &Param, settings: &Settings) -> i64 {
-        let defaults = self.product(settings).map(|product| product.defaults).unwrap_or_default();
+        let defaults = self.product(settings).map_or_default(|product| product.defaults);
         let written = defaults.iter().find(|(key, _)| *key == param.key);
         written.and_then(|(_, text)| param.parse(text).ok()).unwrap_or(param.default)
     }

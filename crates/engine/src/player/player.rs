@@ -219,7 +219,7 @@ impl Player {
     /// Returns that sentence as text if the stage has clocks, whose events it can name. Otherwise the text is empty.
     pub fn sentence_about_events(&self) -> String {
         let told = self.world().clock_display().and_then(|_| self.sentence());
-        told.map(|told| told.line.plain_text(self.node_titles())).unwrap_or_default()
+        told.map_or_default(|told| told.line.plain_text(self.node_titles()))
     }
 
     /// Returns what has become of the reader's latest request or repair. Like the status, it can be hidden.

@@ -119,8 +119,7 @@ impl Writer<'_> {
         };
         self.line(&format!("{}  {node} {what}", clock(event.at)));
         for record in story {
-            let milestone =
-                record.line.milestone.map(|label| format!("  [{}]", label.text())).unwrap_or_default();
+            let milestone = record.line.milestone.map_or_default(|label| format!("  [{}]", label.text()));
             self.line(&format!("{MARGIN}    {}{milestone}", record.line.plain_text(self.names)));
         }
         self.sent(&sent);

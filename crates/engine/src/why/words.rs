@@ -396,7 +396,7 @@ pub fn action_sentence(case: &Case, action: &Action) -> String {
             let mut story = case.trace.story_lines(0..usize::MAX).map(|(_, record)| record);
             let own =
                 story.find(|it| it.event.is_none() && (it.inputs as usize).checked_sub(1) == action.place());
-            own.map(|record| record.line.plain_text(&case.names)).unwrap_or_default()
+            own.map_or_default(|record| record.line.plain_text(&case.names))
         }
     };
     action.inputs().iter().map(sentence).collect::<Vec<_>>().join(" ")

@@ -61,7 +61,7 @@ impl HistoryMonitor {
 
 /// Formats a compare-and-set for the picture, such as `x 1→2`.
 pub fn describe_compare_and_set(operation: &Operation) -> String {
-    call_of(Model::KeyValue, operation).map(|call| call.text(&operation.key)).unwrap_or_default()
+    call_of(Model::KeyValue, operation).map_or_default(|call| call.text(&operation.key))
 }
 
 /// Returns what a client says about its latest operation.

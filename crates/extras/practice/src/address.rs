@@ -148,7 +148,7 @@ impl fmt::Display for Address {
             Address::Overview(kinds) => write!(out, "#/practice{}", selected('?', kinds)),
             Address::Topic(lab) => write!(out, "#/practice?topic={lab}"),
             Address::Exercise { kind, level, seed, among } => {
-                let seed = seed.map(|seed| format!("&seed={seed}")).unwrap_or_default();
+                let seed = seed.map_or_default(|seed| format!("&seed={seed}"));
                 write!(out, "#/practice/{}?level={}{seed}{}", kind.id, level.number(), selected('&', among))
             }
             Address::Worksheet { items, seed, index } => {

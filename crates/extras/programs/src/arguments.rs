@@ -41,7 +41,7 @@ impl Options {
             ("topology", names(&self.topology)),
             ("nemesis", names(&self.nemeses)),
             ("nemesis-interval", time(self.nemesis_interval_us, SECOND)),
-            ("availability", self.availability.map(|share| share.to_string()).unwrap_or_default()),
+            ("availability", self.availability.map_or_default(|share| share.to_string())),
             ("consistency-models", names(&self.consistency_models)),
             ("key-count", self.key_count.to_string()),
             ("max-txn-length", self.max_txn_length.to_string()),

@@ -150,8 +150,7 @@ fn lead<P: LogStatus>(world: &LiveContext<P>, leader: NodeId) -> String {
 
 /// Returns the members that count towards a commit as long as the leader stays the same.
 fn useful_members<P: LogStatus>(world: &LiveContext<P>) -> Tally {
-    P::members(world)
-        .except(leader(world).map(|leader| P::stuck_followers(world, leader)).unwrap_or_default())
+    P::members(world).except(leader(world).map_or_default(|leader| P::stuck_followers(world, leader)))
 }
 
 /// Returns the leader, if it has a majority only with followers that are stuck.

@@ -7,7 +7,7 @@ use netsplit_text::{t, tn};
 /// Describes a service that works, by the number of crashes that it can survive. In full, it has `all` replicas.
 pub fn available<P: ProtocolView>(world: &LiveContext<P>, margin: Option<Margin>, all: u64) -> Description {
     let margin = margin.filter(|_| world.network.cuts.is_empty() && are_links_even(world));
-    let reason = margin.as_ref().map(|margin| strength(margin, all)).unwrap_or_default();
+    let reason = margin.as_ref().map_or_default(|margin| strength(margin, all));
     Description { margin, ..Description::new(t!("Available."), reason) }
 }
 

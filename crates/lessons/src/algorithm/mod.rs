@@ -16,7 +16,7 @@ use netsplit_sim::{Execution, Sim};
 pub fn settings_of(lab: &Lab, world: &dyn Sim) -> impl Fn(&str) -> String {
     move |key| {
         let found = lab.param(key).ok().zip(world.setting(key));
-        found.map(|(param, value)| param.format_plain(value)).unwrap_or_default()
+        found.map_or_default(|(param, value)| param.format_plain(value))
     }
 }
 

@@ -18,7 +18,7 @@ const VIOLATION_SECONDS: f64 = 3.0;
 
 /// Returns the address at which the page plays a run from the time `from`, or else from its opening.
 pub fn run_address(scenario: &Scenario, from: Option<Micros>) -> String {
-    let shown = from.map(When::after_all_events_at).unwrap_or_default();
+    let shown = from.map_or_default(When::after_all_events_at);
     let run = Scenario { shown, digest: None, ..scenario.clone() };
     // A scene has a short address, which says what it is.
     let is_same = |address: &String| matches!(route::parse(address), Ok(route::Route::Lab(it)) if it.inputs == run.inputs);

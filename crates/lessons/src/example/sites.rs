@@ -16,7 +16,7 @@ const DELAY_MAX: u64 = 50_000;
 
 impl Start {
     pub fn sites(&self) -> Vec<Site> {
-        self.build().map(|world| world.given_sites().to_vec()).unwrap_or_default()
+        self.build().map_or_default(|world| world.given_sites().to_vec())
     }
 
     /// Deals the servers out to these sites, in order and as evenly as possible.

@@ -57,12 +57,7 @@ impl InlineExample {
 
     /// Returns the picture of a whole example. A script without front matter only drives the element's own figure.
     pub fn highlights(&self) -> Highlights {
-        self.lesson
-            .staging
-            .as_ref()
-            .filter(|_| self.added_lines == 0)
-            .map(staging::highlights)
-            .unwrap_or_default()
+        self.lesson.staging.as_ref().filter(|_| self.added_lines == 0).map_or_default(staging::highlights)
     }
 
     /// Starts to work out the run of an example without captions. Its lab must be loaded. The example can name the

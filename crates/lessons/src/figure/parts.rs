@@ -30,7 +30,7 @@ const MESSAGES_MAX: usize = 500;
 /// Returns the words by which `hide` and `show` know the parts of a run's picture.
 pub fn part_names(setup: &Setup) -> Vec<String> {
     let world = setup.lab.build(&setup.settings, setup.seed);
-    world.map(|world| Parts::of(&*world).names).unwrap_or_default()
+    world.map_or_default(|world| Parts::of(&*world).names)
 }
 
 /// Returns a name as one word of an attribute.
@@ -264,7 +264,7 @@ impl Omissions {
         let linger = timeline.world().network_config().delay_max + 5 * MS;
         for (number, message) in timeline.messages_in_flight(linger).into_iter().take(MESSAGES_MAX) {
             let known = payloads.iter().position(|(other, _)| *other == number);
-            let mut payload = known.map(|nth| payloads.remove(nth).1).unwrap_or_default();
+            let mut payload = known.map_or_default(|nth| payloads.remove(nth).1);
             match &mut payload.content {
                 content
                     if message.style.form != MessageRole::Request && hides_reply(message.style.routine) =>

@@ -326,7 +326,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
     }
 
     fn message_fields(&self, slot: u32) -> Vec<InspectorField> {
-        self.message(MessageLocation::Flying(slot)).map(Message::fields).unwrap_or_default()
+        self.message(MessageLocation::Flying(slot)).map_or_default(Message::fields)
     }
 
     fn store_message(&mut self, source: MessageLocation, slot: u32) {

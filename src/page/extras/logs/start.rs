@@ -76,7 +76,7 @@ fn PasteForm(props: &PasteProps) -> Html {
         let field = field.clone();
         move |event: SubmitEvent| {
             event.prevent_default();
-            let text = field.cast::<HtmlTextAreaElement>().map(|field| field.value()).unwrap_or_default();
+            let text = field.cast::<HtmlTextAreaElement>().map_or_default(|field| field.value());
             Event::Loaded(Ok(Source {
                 name: t!("Pasted text").to_owned(),
                 text: text.into(),

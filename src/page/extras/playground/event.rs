@@ -41,7 +41,7 @@ pub fn event_view(player: &Player, number: u64) -> Html {
     let Some(event) = trace.event(number) else { return Html::default() };
     let earlier = (1..number).rev().map_while(|number| Some((number, trace.event(number)?)));
     let previous = { earlier }.find(|(_, earlier)| earlier.node == event.node);
-    let mut before = previous.map(|(number, _)| fields_after(player, number, event.node)).unwrap_or_default();
+    let mut before = previous.map_or_default(|(number, _)| fields_after(player, number, event.node));
     if event.kind == EventKind::Start {
         before.retain(|(name, _)| name.starts_with("disk."));
     }

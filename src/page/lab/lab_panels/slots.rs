@@ -41,7 +41,7 @@ impl LoadedLabPanels {
             (None, None) => self.by_settings(playback, rule_off::line),
             (None, Some(_)) => Html::default(),
         };
-        let example = self.shown_editor().map(Editor::slots).unwrap_or_default();
+        let example = self.shown_editor().map_or_default(Editor::slots);
         let (start, start_line) = self.start_views(&playback.player()).unzip();
         LayoutSlots {
             start_line: start_line.unwrap_or_default(),

@@ -28,8 +28,7 @@ pub fn CommandForm(props: &Props) -> Html {
     let frame = player.frame();
     let target =
         use_state(|| props.node.or_else(|| command.and_then(|command| natural_target(&frame, command))));
-    let values =
-        use_state(|| command.map(|command| fresh_arguments(&player, command, *target)).unwrap_or_default());
+    let values = use_state(|| command.map_or_default(|command| fresh_arguments(&player, command, *target)));
     let Some(command) = command else { return Html::default() };
 
     let choose = {

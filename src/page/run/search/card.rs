@@ -48,10 +48,8 @@ pub fn search_card_view(search: &SearchState, player: &Player, dispatch: &Callba
 fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
     let run = search.searched_scenario();
     let searched = search.searched_lab().unwrap_or(lab);
-    let subject = run
-        .as_ref()
-        .map(|run| describe::describe_searched_run(searched, run, search.request()))
-        .unwrap_or_default();
+    let subject =
+        run.as_ref().map_or_default(|run| describe::describe_searched_run(searched, run, search.request()));
     let network = run.and_then(|run| describe::describe_custom_network(lab, &run));
     let body = match &search.phase {
         SearchPhase::NotStarted => return Html::default(),
@@ -94,7 +92,7 @@ fn now(search: &SearchState, lab: &Lab, dispatch: &Callback<Msg>) -> Html {
 /// Explains what it means to pass the search, if the lab has something to say. If its code solves an exercise,
 /// also links to the next exercise.
 fn passing_remark(backend: &dyn Backend) -> Html {
-    let exercises = labs::playground().map(|playground| (playground.exercises)()).unwrap_or_default();
+    let exercises = labs::playground().map_or_default(|playground| (playground.exercises)());
     let next = exercises.iter().skip_while(|one| backend.exercise() != Some(one.id)).nth(1);
     html! {
         <>
@@ -144,12 +142,9 @@ fn found(
     whole: bool,
     dispatch: &Callback<Msg>,
 ) -> Html {
-    let settings = search
-        .searched_scenario()
-        .map(|run| {
-            describe::describe_changed_settings(lab, &run, &finding.failure, search.setting_overrides())
-        })
-        .unwrap_or_default();
+    let settings = search.searched_scenario().map_or_default(|run| {
+        describe::describe_changed_settings(lab, &run, &finding.failure, search.setting_overrides())
+    });
     let steps: Vec<Html> = finding.steps.iter().map(|(at, text)| panel::step_view(*at, text)).collect();
     html! {
         <>

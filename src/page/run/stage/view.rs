@@ -197,7 +197,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     { memo_view(drawing.backdrop, shapes_view) }
                     { memo_view(drawing.links, shapes_view) }
                     <g class="motes">{ shapes_view(&drawing.dots) }</g>
-                    { sites.map(|it| (it.buttons)(props, &drawing.sites)).unwrap_or_default() }
+                    { sites.map_or_default(|it| (it.buttons)(props, &drawing.sites)) }
                     { cards_view(drawing.cards, enlarged, props, division, stop, &callbacks) }
                     { memo_view(cuts.clone(), |cuts| shapes_view(&cuts.marks)) }
                     <g class="timeouts">{ shapes_view(&drawing.timeouts) }</g>

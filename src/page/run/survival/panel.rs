@@ -63,7 +63,7 @@ impl Component for SurvivalPanel {
     fn create(ctx: &Context<Self>) -> Self {
         let remembered =
             ctx.props().memory.as_ref().and_then(|memory| memory.0.take()?.downcast::<State>().ok());
-        let state = remembered.map(|state| *state).unwrap_or_default();
+        let state = remembered.map_or_default(|state| *state);
         if !state.is_loaded {
             let styles = platform::load_style_sheet("survival.css");
             ctx.link().send_future(async {

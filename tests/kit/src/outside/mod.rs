@@ -28,7 +28,7 @@ pub fn check_hostile_runs(lab: &'static Lab, judge: &Judge) {
     let mut report = try_schedules(lab, judge, schedules(), Schedule::hostile, |schedule| {
         let run = schedule.play(judge.reads_trace.then(Trace::default));
         crate::live::assert_answers(lab, &*run.world);
-        let rulings = judge.rule.map(|rule| rule(&run)).unwrap_or_default();
+        let rulings = judge.rule.map_or_default(|rule| rule(&run));
         broken.fetch_add(rulings.iter().any(|ruling| matches!(ruling, Ruling::Broken(..))).into(), Relaxed);
         let verdicts = run.world.verdicts();
         let disagreements = rulings.iter().filter_map(|ruling| disagreement(ruling, &verdicts, &run));
@@ -104,7 +104,7 @@ fn badly_explained(verdict: &Verdict, run: &Run) -> Option<Complaint> {
 
 fn explanation(verdict: &Verdict, run: &Run) -> String {
     let line = verdict.violation.as_ref().map(|violation| &violation.line).or(verdict.awaited.as_ref());
-    line.map(|line| line.plain_text(run.world.node_names())).unwrap_or_default()
+    line.map_or_default(|line| line.plain_text(run.world.node_names()))
 }
 
 /// Examines random schedules, and returns a report with shrunk examples of each kind of complaint.

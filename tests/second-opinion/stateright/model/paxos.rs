@@ -173,14 +173,14 @@ pub fn seen(whole: &Whole<Paxos>, proposers: usize) -> State {
     let mut state = State::default();
     for (acceptor, node) in whole.nodes.iter().skip(proposers).enumerate() {
         state.max_bal[acceptor] = node.slot.disk.max_bal;
-        state.votes[acceptor] = node.slot.disk.accepted.as_ref().map(vote).unwrap_or_default();
+        state.votes[acceptor] = node.slot.disk.accepted.as_ref().map_or_default(vote);
     }
     let message = |sent: &super::Sent<Paxos>| {
         let acceptor = sent.from.index().wrapping_sub(proposers);
         match &sent.message {
             Message::Prepare { n } => Some(Sent::A1(*n)),
             Message::Promise { n, accepted } => {
-                let vote = accepted.as_ref().map(vote).unwrap_or_default();
+                let vote = accepted.as_ref().map_or_default(vote);
                 Some(Sent::B1 { acceptor, ballot: *n, vote })
             }
             Message::Accept(proposal) => Some(Sent::A2(vote(proposal))),

@@ -83,7 +83,7 @@ impl Splitter<'_> {
     }
 
     fn cards_in(&self, block: &Block) -> Vec<CardId> {
-        self.everything().tree(block, usize::MAX).map(|tree| tree.cards()).unwrap_or_default()
+        self.everything().tree(block, usize::MAX).map_or_default(|tree| tree.cards())
     }
 
     fn has_chart(&self, block: &Block) -> bool {
@@ -132,8 +132,7 @@ impl Splitter<'_> {
         };
         let mut variants = rest.variants_of(self.arrangement);
         if !self.has_chart(self.arrangement) {
-            variants
-                .extend(variants.first().map(|first| self.request().grids(&first.tree)).unwrap_or_default());
+            variants.extend(variants.first().map_or_default(|first| self.request().grids(&first.tree)));
         }
         self.measured(variants)
     }
@@ -168,9 +167,9 @@ impl Splitter<'_> {
         let aligned = Selection { space_for: &space_for, ..own }.tree(self.arrangement, usize::MAX);
         let mut all = Vec::from_iter(aligned.map(|tree| Variant { tree, liking: ALIGNED_LIKING }));
         all.extend(own.variants().into_iter().map(|(_, variant)| variant));
-        let wanted = all.first().map(|first| first.tree.cards()).unwrap_or_default();
+        let wanted = all.first().map_or_default(|first| first.tree.cards());
         if wanted.len() <= FULL_GRID_MAX || self.flow.options.detail != Detail::Full {
-            all.extend(all.first().map(|first| self.request().grids(&first.tree)).unwrap_or_default());
+            all.extend(all.first().map_or_default(|first| self.request().grids(&first.tree)));
         }
         // Another arrangement can show other cards, as one for a phone might.
         all.retain(|it| {

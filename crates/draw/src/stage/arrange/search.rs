@@ -292,7 +292,7 @@ impl Search<'_> {
         layout.detail = best.options.detail;
         layout.least_height = self.flow(best.options).least_height();
         layout.flow = match request.arrangements[best.arrangement] {
-            Block::Line(axis, ..) => Some(axis).filter(|_| request.has_curved_links),
+            Block::Line(axis, ..) => request.has_curved_links.then_some(axis),
             _ => None,
         };
 

@@ -137,7 +137,7 @@ fn short_name(name: &str, cards: &[Card]) -> String {
     let last_word = name.rsplit(' ').next().unwrap_or(name);
     let number = name.trim_start_matches(|letter: char| !letter.is_ascii_digit());
     // Beside the tally's words, a bare number would look like a count.
-    let initial = name.chars().next().filter(|_| last_word == number).map(String::from).unwrap_or_default();
+    let initial = name.chars().next().filter(|_| last_word == number).map_or_default(String::from);
     let abbreviated = initial + last_word;
     let fitting =
         [name, &abbreviated, number].into_iter().find(|it| !it.is_empty() && font.width(it) <= NAME_WIDTH);

@@ -142,7 +142,7 @@ impl Cuts {
         for line in &self.lines {
             let (start, end) = match (line.form, line.lines.last()) {
                 (CutForm::Links, tick) => {
-                    let middle = tick.map(|tick| point_at(tick, length(tick) / 2.0)).unwrap_or_default();
+                    let middle = tick.map_or_default(|tick| point_at(tick, length(tick) / 2.0));
                     self.buttons.push(Rect::around(middle, BUTTON_HEIGHT, BUTTON_HEIGHT));
                     continue;
                 }

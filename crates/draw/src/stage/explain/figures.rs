@@ -94,7 +94,7 @@ fn hash_ring(ring: &HashRing, mark: &Mark, cx: &Context) -> Option<Words> {
         card.hue.map(hue) == Some(mark.colour) && ring.points.iter().any(|(_, owner)| owner.index() == *nth)
     });
     let owner = owners.map(|(_, card)| card.title.as_str()).collect::<Vec<_>>().join(" / ");
-    let [from, to] = mark.ends().map(|end| cx.card_near(end).map(|card| cx.name(card)).unwrap_or_default());
+    let [from, to] = mark.ends().map(|end| cx.card_near(end).map_or_default(|card| cx.name(card)));
     let successor = t!("Successor of {from}: {to}", from, to);
     Some(match mark.kind {
         Kind::Arc { is_unreachable: true } => Words::new(
@@ -205,7 +205,7 @@ fn plot(plot: &Plot, mark: &Mark, cx: &Context) -> Option<Words> {
                 text.layer == mark.layer && curves.any(|curve| text.texts == [curve.name.as_str()])
             };
             let name = cheapest(cx.marks.iter().filter(is_name), |text| Some(text.distance(mark.ends()[1])));
-            let title = titled(&plot.title, &name.map(Mark::label).unwrap_or_default());
+            let title = titled(&plot.title, &name.map_or_default(Mark::label));
             Words::quoting(
                 &title,
                 t!("This curve shows how the value has changed, and ends in a dot at its latest value."),

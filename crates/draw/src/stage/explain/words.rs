@@ -74,7 +74,7 @@ impl Context<'_> {
     pub fn sentence(&self, id: LegendId, state: Option<&str>, node: &str) -> String {
         let find = |id: &str| self.legend.iter().find(|(own, _)| *own == id);
         let found = state.and_then(|state| find(&format!("{id} ({state})"))).or_else(|| find(id));
-        found.map(|(_, sentence)| fill(tr(sentence), &[("node", &node)])).unwrap_or_default()
+        found.map_or_default(|(_, sentence)| fill(tr(sentence), &[("node", &node)]))
     }
 
     /// Returns the card at which a line ends.

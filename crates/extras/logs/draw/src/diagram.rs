@@ -163,7 +163,7 @@ impl Diagram<'_> {
                 terms,
             ]),
             marks: marks::rings(self),
-            cursors: selected_x.map(|x| playhead(x, *window, lanes)).unwrap_or_default(),
+            cursors: selected_x.map_or_default(|x| playhead(x, *window, lanes)),
             ..Layers::default()
         };
         layers.markup("own", *gutter, *window, lanes)

@@ -201,7 +201,7 @@ fn record(
         process: Some(plain(process?)).filter(|process| process != "nemesis"),
         kind,
         f,
-        key: key.filter(|key| !key.is_null()).map(|key| key.to_string()).unwrap_or_default(),
+        key: key.filter(|key| !key.is_null()).map_or_default(|key| key.to_string()),
         value,
         text: if raw.contains('\n') {
             raw.split_whitespace().collect::<Vec<_>>().join(" ")

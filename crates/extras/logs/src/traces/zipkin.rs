@@ -71,6 +71,6 @@ fn part(span: &Value, endpoint: &Value, from: u64, until: u64) -> ReadSpan {
         is_client: span["kind"] == "CLIENT",
         is_detached: span["kind"] == "CONSUMER",
         has_failed: error.is_some(),
-        status: error.map(text).unwrap_or_default(),
+        status: error.map_or_default(text),
     }
 }

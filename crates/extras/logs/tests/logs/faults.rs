@@ -7,7 +7,7 @@ use netsplit_sim::Health;
 /// Describes each fault with its times in ms, or in steps.
 fn intervals(run: &Run) -> Vec<String> {
     let describe = |fault: &netsplit_logs::FaultInterval| {
-        let until = fault.until.map(|until| (until / 1_000).to_string()).unwrap_or_default();
+        let until = fault.until.map_or_default(|until| (until / 1_000).to_string());
         format!("{} {}..{until}", fault.label(), fault.from / 1_000)
     };
     run.faults.iter().map(describe).collect()

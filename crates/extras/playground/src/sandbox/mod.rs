@@ -27,6 +27,7 @@ static MODULE: &[u8] = include_bytes!("quickjs.wasm");
 /// The source of `runtime.js`, minified because it is part of the download.
 static RUNTIME: &[u8] = {
     const SOURCE: &[u8] = include_bytes!("../runtime.js");
+    #[expect(clippy::large_const_arrays, reason = "only the compiler reads it")]
     const COMPACT: ([u8; SOURCE.len()], usize) = without_comments_and_indentation(SOURCE);
     const BYTES: [u8; COMPACT.1] = *COMPACT.0.first_chunk().expect("compacting makes nothing longer");
     &BYTES

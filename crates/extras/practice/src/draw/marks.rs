@@ -6,7 +6,7 @@ use netsplit_text::t;
 
 /// Names the part that students missed, such as `2. Consistent hashing (b)`.
 pub fn mistake_heading(homework: &Homework, mistake: &CommonMistake) -> String {
-    let part = mistake.part.map(|part| format!(" {}", part_letter(part))).unwrap_or_default();
+    let part = mistake.part.map_or_default(|part| format!(" {}", part_letter(part)));
     format!("{}. {}{part}", mistake.task + 1, homework.task_titles()[mistake.task])
 }
 

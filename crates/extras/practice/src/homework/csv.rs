@@ -25,7 +25,7 @@ pub fn spreadsheet(marking: &Marking) -> String {
         rows.push(row);
     }
     for file in marking.refused() {
-        let mut row = vec![file.student.as_ref().map(verbatim).unwrap_or_default()];
+        let mut row = vec![file.student.as_ref().map_or_default(verbatim)];
         row.resize(3 + titles.len(), String::new());
         row.extend([text(&file.source), text(&file.why.to_string())]);
         rows.push(row);

@@ -131,7 +131,7 @@ impl Instance {
         }
         match (input, &mut self.process) {
             (ProcessInput::Spawn { seed }, process) => {
-                let disk = process.take().map(|old| old.disk()).unwrap_or_default();
+                let disk = process.take().map_or_default(|old| old.disk());
                 let environment = Environment { seed: *seed, disk, arguments: program.arguments.clone() };
                 *process = Some(program.executable.spawn(environment)?);
                 Ok(Output::default())

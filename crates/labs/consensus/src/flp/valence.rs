@@ -296,7 +296,7 @@ fn contains(set: u32, member: u32) -> bool {
 }
 
 fn members(set: u32) -> impl Iterator<Item = u32> {
-    (0..u32::BITS - set.leading_zeros()).filter(move |member| contains(set, *member))
+    (0..set.bit_width()).filter(move |member| contains(set, *member))
 }
 
 fn just(value: Value) -> Outcomes {

@@ -70,6 +70,6 @@ impl Disk {
 
     /// Returns the zxid of the transaction at `index` in the history, or zero if there is none.
     pub fn zxid_at(&self, index: u64) -> Zxid {
-        self.history.get(index).map(zxid).unwrap_or_default()
+        self.history.get(index).map_or_default(zxid)
     }
 }

@@ -398,7 +398,7 @@ fn order_of_primaries(
     next: &Transaction,
     report: &mut PropertyReport,
 ) {
-    let last = before.map(zxid).unwrap_or_default();
+    let last = before.map_or_default(zxid);
     let new = zxid(next);
     let args = || [node.into(), text(next), before.map_or(Value::None, text)];
     if last.epoch > new.epoch {

@@ -182,7 +182,7 @@ fn propagation(
     let end = log.last_index();
     if longer.last_index() < end || longer.fingerprint(end) != log.fingerprint(end) {
         let first = longer.common_prefix(log) + 1;
-        let update = log.get(first).map(|entry| entry.command.to_string()).unwrap_or_default();
+        let update = log.get(first).map_or_default(|entry| entry.command.to_string());
         let line = sentence!(story::OUT_OF_ORDER, after, first, update, before);
         report.add_violation(PROPAGATION, &[after, before], line);
     }

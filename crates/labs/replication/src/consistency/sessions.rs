@@ -104,7 +104,7 @@ impl Sessions {
         }
         let Some(found) = &read.reply.found else { return };
         let write = self.latest_write(session_of(found.origin), read.key, found.origin.serial);
-        let causes = write.map(|write| write.past.clone()).unwrap_or_default();
+        let causes = write.map_or_default(|write| write.past.clone());
         let session = self.0.get_or_insert_default(id);
         for (writer, serial) in &causes {
             let known = session.past.get_or_insert_default(*writer);

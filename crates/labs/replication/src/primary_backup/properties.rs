@@ -229,8 +229,7 @@ impl Monitors {
         // Compare only the operations: entries that differ only in their view produce the same data.
         let mut unequal = log.common_prefix(&longest.log) + 1..=both;
         if let Some(index) = unequal.find(|index| op(log, *index) != op(&longest.log, *index)) {
-            let update =
-                |log: &Log| log.get(index).map(|entry| entry.command.to_string()).unwrap_or_default();
+            let update = |log: &Log| log.get(index).map_or_default(|entry| entry.command.to_string());
             let one = update(&longest.log);
             let other = update(log);
             let line = sentence!(story::ORDERS_DIFFER, index, super::view(view), one, other);

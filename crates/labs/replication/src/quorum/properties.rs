@@ -281,7 +281,7 @@ impl Monitors {
             match (&outcome.stored, &pending) {
                 (Some(version), _) => {
                     let regime = pending.as_ref().map_or(0, |pending| pending.regime);
-                    let older = pending.as_ref().map(|pending| pending.older.clone()).unwrap_or_default();
+                    let older = pending.as_ref().map_or_default(|pending| pending.older.clone());
                     let write = Acknowledged {
                         key: operation.key.as_str().into(),
                         version: version.clone(),

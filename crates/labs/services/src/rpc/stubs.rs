@@ -67,8 +67,8 @@ impl Packet {
     }
 
     fn words(&self) -> Vec<u32> {
-        let word = |bytes: &[u8]| bytes.iter().fold(0, |word, byte| word << 8 | u32::from(*byte));
-        self.0.chunks_exact(4).map(word).collect()
+        let (words, _) = self.0.as_chunks();
+        words.iter().copied().map(u32::from_be_bytes).collect()
     }
 
     /// Formats the packet in hexadecimal, one group per word: `00000001 00000003`.

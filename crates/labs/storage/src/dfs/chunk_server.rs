@@ -122,7 +122,7 @@ impl ChunkServer {
         ran!(cx, "adopt", version);
 
         for (server, &disk) in missing.iter().zip(disks) {
-            let records = cx.disk.replicas.get(&chunk).map(|own| own.records.clone()).unwrap_or_default();
+            let records = cx.disk.replicas.get(&chunk).map_or_default(|own| own.records.clone());
             ran!(cx, "copy", *server);
             cx.send(*server, Message::Copy { chunk, version, records, disk });
         }

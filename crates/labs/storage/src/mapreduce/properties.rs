@@ -113,7 +113,7 @@ fn check_output(job: &super::Job, report: &mut PropertyReport) {
     };
     let wrong =
         expected.iter().chain(&output).find(|(word, _)| count(&output, word) != count(&expected, word));
-    let word = wrong.map(|(word, _)| word.clone()).unwrap_or_default();
+    let word = wrong.map_or_default(|(word, _)| word.clone());
     let line = sentence!(story::MISCOUNTED, word.clone(), count(&output, &word), count(&expected, &word));
     report.add_violation(SAME, &[MASTER], line);
 }

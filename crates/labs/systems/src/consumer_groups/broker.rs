@@ -92,7 +92,7 @@ impl Broker {
                 }
                 let others = BROKERS.into_iter().filter(|broker| *broker != cx.me);
                 let followers = others.map(|broker| (broker, Follower::default())).collect();
-                let fetches = before.map(|leader| leader.fetches).unwrap_or_default();
+                let fetches = before.map_or_default(|leader| leader.fetches);
                 leading
                     .insert(Leader { role, followers, high_watermark: 0, fetches })
                     .replicate(partition, cx);

@@ -137,7 +137,7 @@ impl Executor {
     }
 
     pub fn on_fetch_timeout(&mut self, cx: &mut Context) {
-        for source in self.running.as_ref().map(|running| running.awaited.clone()).unwrap_or_default() {
+        for source in self.running.as_ref().map_or_default(|running| running.awaited.clone()) {
             self.on_bucket(source, None, cx);
         }
     }

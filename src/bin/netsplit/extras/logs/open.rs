@@ -223,7 +223,7 @@ fn line(log: &Log, run: &Run, event: u32, letters: usize) -> String {
     let event = run.event(event);
     let lane = run.lane(event.lane);
     let text = shortened(&event.text, letters);
-    let origin = log.origin_of(event.line).map(|origin| format!("  ({origin})")).unwrap_or_default();
+    let origin = log.origin_of(event.line).map_or_default(|origin| format!("  ({origin})"));
     format!(
         "    {} {:<6} {:>12}  {lane:<4} {text}{origin}\n",
         t!("line"),

@@ -105,7 +105,7 @@ pub fn controls_view(
             labels.iter().enumerate().map(number).collect()
         }
         Form::Drag(drag) => {
-            let position = draft.answer.first().map(u32::to_string).unwrap_or_default();
+            let position = draft.answer.first().map_or_default(u32::to_string);
             let oninput = edit.reform(move |event| Edit::DragTo(value(event).parse().unwrap_or(0)));
             html! {
                 <div class="slide">

@@ -23,7 +23,7 @@ pub struct IdProps {
 
 #[component]
 pub fn IdForm(props: &IdProps) -> Html {
-    let typed = use_state(|| remembered_id().map(|id| id.to_string()).unwrap_or_default());
+    let typed = use_state(|| remembered_id().map_or_default(|id| id.to_string()));
     let error = use_state(|| None::<IdError>);
     let onsubmit = {
         let id = StudentId::parse(&typed);

@@ -37,7 +37,7 @@ use yew::prelude::*;
 /// Loads the resources for a practice page. Returns an error message if the rest of its URL is invalid.
 pub async fn prepare(rest: String) -> Result<Option<String>, LoadError> {
     let address = Address::parse(&rest);
-    load_resources(&address.as_ref().map(Address::labs).unwrap_or_default()).await?;
+    load_resources(&address.as_ref().map_or_default(Address::labs)).await?;
     // An exercise's topic can be a lab that isn't loaded. Without the translation, its title stays in English.
     let _ = languages::load_catalogue().await;
     Ok(address.err().map(|why| why.to_string()))

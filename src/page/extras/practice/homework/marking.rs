@@ -206,7 +206,7 @@ pub fn AskForLink() -> Html {
         let error = error.setter();
         move |event: SubmitEvent| {
             event.prevent_default();
-            let link = field.cast::<HtmlInputElement>().map(|input| input.value()).unwrap_or_default();
+            let link = field.cast::<HtmlInputElement>().map_or_default(|input| input.value());
             match Homework::query_in(&link) {
                 Ok(query) => platform::go(&format!("#/mark?{query}")),
                 Err(why) => error.set(capital(&why.to_string())),

@@ -189,7 +189,7 @@ impl Controller {
     }
 
     fn read_updates(&mut self, playback: &mut Playback) {
-        for update in self.runner.as_deref().map(Runner::take_updates).unwrap_or_default() {
+        for update in self.runner.as_deref().map_or_default(Runner::take_updates) {
             match (update, &mut self.card.state) {
                 // The smallest run is played once more to record it, which the reader needn't know.
                 (Update::Progress(progress), State::Decided(_, shown)) => {

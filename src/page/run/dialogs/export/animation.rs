@@ -73,7 +73,7 @@ impl Form {
         } else {
             (opening, branch.setup.scene.and_then(|id| player.lab().scene(id)).map(|scene| scene.until))
         };
-        let until = until.filter(|until| *until > from.at).map(ms).unwrap_or_default();
+        let until = until.filter(|until| *until > from.at).map_or_default(ms);
         Form { size: 0, theme: AUTOMATIC, from: ms(from.at), until }
     }
 
@@ -102,7 +102,7 @@ impl Form {
         let scenario = Box::new(queries::to_scenario(&player.timeline));
         let live = run_address(&scenario, from);
         // An animation isn't of one instant, so its name has no time.
-        let stem = stem(&player).rsplit_once('-').map(|(run, _)| run.to_owned()).unwrap_or_default();
+        let stem = stem(&player).rsplit_once('-').map_or_default(|(run, _)| run.to_owned());
         Ok(Plan { source: Source::Run { scenario, from, until }, light, stem, live })
     }
 }

@@ -111,7 +111,7 @@ fn node_row(node: &NodeFrame, names: &[String], dispatch: &Callback<Msg>) -> Htm
     let id = node.id;
     let who = name(names, node.id);
     let select = dispatch.reform(move |_: MouseEvent| Msg::Select(Some(Selection::Node(id))));
-    let epoch = node.glyph.epoch.map(|epoch| format!(" {}{}", epoch.mark, epoch.number)).unwrap_or_default();
+    let epoch = node.glyph.epoch.map_or_default(|epoch| format!(" {}{}", epoch.mark, epoch.number));
     let vital = match node.health {
         Health::Crashed => action_button(
             t!("Restart"),

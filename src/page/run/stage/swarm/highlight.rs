@@ -34,8 +34,7 @@ pub struct HighlightedNode<'a> {
 impl HighlightedNode<'_> {
     /// Returns the node's name, role and health, such as `n437 · infective · up`.
     fn words(&self) -> String {
-        let epoch =
-            self.node.glyph.epoch.map(|epoch| format!(" {}{}", epoch.mark, epoch.number)).unwrap_or_default();
+        let epoch = self.node.glyph.epoch.map_or_default(|epoch| format!(" {}{}", epoch.mark, epoch.number));
         let role = self.node.glyph.role.text();
         let health = tr(self.node.health.as_str());
         format!("{} · {role}{epoch} · {health}", self.title)

@@ -31,7 +31,7 @@ pub struct Palette {
 impl Palette {
     pub fn from_computed_style(element: &Element) -> Self {
         let style = web_sys::window().and_then(|window| window.get_computed_style(element).ok()?);
-        style.as_ref().map(Palette::read).unwrap_or_default()
+        style.as_ref().map_or_default(Palette::read)
     }
 
     fn read(style: &CssStyleDeclaration) -> Self {

@@ -138,10 +138,7 @@ impl Component for Tooltip {
     }
 
     fn view(&self, ctx: &Context<Self>) -> Html {
-        EXPLANATIONS
-            .get()
-            .map(|code| (code.view)(&mut self.tip.borrow_mut(), ctx.props()))
-            .unwrap_or_default()
+        EXPLANATIONS.get().map_or_default(|code| (code.view)(&mut self.tip.borrow_mut(), ctx.props()))
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {

@@ -113,7 +113,7 @@ impl Tip {
                 let shown = tour.into_iter().nth(stop);
                 // A node announces itself when it gets the focus.
                 let news = shown.as_ref().filter(|_| !matches!(request, Request::Focus));
-                self.spoken = Some(news.map(|shown| spoken(&shown.words)).unwrap_or_default());
+                self.spoken = Some(news.map_or_default(|shown| spoken(&shown.words)));
                 shown
             }
         };

@@ -278,7 +278,7 @@ pub fn remarks(out: &mut Shapes, plan: &Plan, latest: &Placed, layout: &Layout, 
             ]
         };
         let joined = partner.map(|partner| Route::Straight(dot, plan.position(partner)));
-        let between = joined.map(|line| beside_line(plan, &line, (width, height))).unwrap_or_default();
+        let between = joined.map_or_default(|line| beside_line(plan, &line, (width, height)));
         let mut areas =
             between.into_iter().chain(middles.into_iter().map(|middle| Rect::around(middle, width, height)));
         let is_crossed = |area: &Rect| {

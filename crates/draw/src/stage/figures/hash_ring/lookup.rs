@@ -82,7 +82,7 @@ pub fn draw(
 ) {
     let curve = |from: NodeId, to: NodeId| {
         let body = |node| members.iter().find(|member| member.node == node).map(|member| member.spot.body);
-        body(from).zip(body(to)).map(|(from, to)| bowed(from, to, circle)).unwrap_or_default()
+        body(from).zip(body(to)).map_or_default(|(from, to)| bowed(from, to, circle))
     };
     for (number, pair) in (1_u32..).zip(ring.path.windows(2)) {
         let points = curve(pair[0], pair[1]);

@@ -16,8 +16,7 @@ pub fn draw(out: &mut Shapes, steps: &Steps) {
             let Content::Remark(who, note) = step.content else { return None };
             let along = step.middle();
             let is_on_cut = who == node && steps.diagram.cut.contains(&(node, step.at));
-            Some((along, steps.lanes.of(node)?, note.tone))
-                .filter(|_| is_on_cut && along > steps.lanes.span.0)
+            (is_on_cut && along > steps.lanes.span.0).then_some((along, steps.lanes.of(node)?, note.tone))
         })
     };
     let mut curve = Shapes::default();

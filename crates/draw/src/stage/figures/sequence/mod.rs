@@ -215,7 +215,7 @@ fn message(
     let phase = steps.phase(sent);
     let inbox = steps.inbox(sent);
     let marked = phase.and_then(|phase| phase.marked.as_ref()).filter(|(tone, _)| *tone == sent.style.tone);
-    let tone = Some(sent.style.tone).filter(|_| !steps.has_bands() || marked.is_some());
+    let tone = (!steps.has_bands() || marked.is_some()).then_some(sent.style.tone);
     let crossing = partitions.iter().filter_map(|partition| partition.crossing(sent, route)).reduce(f64::min);
     let from = route.at(0.0);
     let reached = message_dot(sent, time, route, crossing, false).at;

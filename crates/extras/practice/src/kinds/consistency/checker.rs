@@ -81,7 +81,7 @@ impl Check {
 
     fn contradiction(&self) -> String {
         let part = consistency_board::smallest_forbidden_part(&self.board, self.model, LIMIT);
-        let (bars, reasons) = part.map(|part| (part.bars, part.reasons)).unwrap_or_default();
+        let (bars, reasons) = part.map_or_default(|part| (part.bars, part.reasons));
         if !(1..=REASONS_MAX).contains(&reasons.len()) {
             let operations = list(bars.iter().map(|bar| self.history[*bar]));
             return t!(

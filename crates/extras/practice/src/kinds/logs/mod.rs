@@ -35,7 +35,7 @@ pub fn rows(run: &Run, count: usize, text: fn(&LogCell) -> String) -> Vec<(Strin
     let width = logs.iter().map(Vec::len).max().unwrap_or(0);
     let shaded = |cell: &LogCell| Cell { text: text(cell), shade: Some(cell.epoch as u32) };
     let row = |node: usize| {
-        let padded = (0..width).map(|column| logs[node].get(column).map(shaded).unwrap_or_default());
+        let padded = (0..width).map(|column| logs[node].get(column).map_or_default(shaded));
         (run.name(node.into()).to_owned(), padded.collect())
     };
     (0..count).map(row).collect()

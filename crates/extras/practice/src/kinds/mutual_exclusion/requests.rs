@@ -103,7 +103,7 @@ impl Requests {
     pub fn explain_reply(&self, from: usize, to: usize, defers: bool) -> String {
         let sender = name(from);
         let receiver = name(to);
-        let other = self.request_of(from).map(request_text).unwrap_or_default();
+        let other = self.request_of(from).map_or_default(request_text);
         match (self.request_of(to).map(request_text), defers) {
             (None, true) => t!(
                 "{receiver} is in the critical section, so it defers its reply to {sender}.",

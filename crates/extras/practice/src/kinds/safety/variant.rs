@@ -66,7 +66,7 @@ impl Variant {
         let variant = |safe: &SafeVariant| {
             let causes: Vec<_> = safe.change.iter().map(|(key, _)| *key).collect();
             let like = recorded(lab).find(|(rule, ..)| *rule == causes[0]);
-            let mut run = like.map(|(.., run)| run).unwrap_or_default();
+            let mut run = like.map_or_default(|(.., run)| run);
             run.settings = run.settings.with(&lab.parse_settings(safe.change).ok()?);
             let variant = Variant::new(lab, &run, safe.keeps, Truth::Safe(safe.because))?;
             Some(Variant { causes, ..variant })

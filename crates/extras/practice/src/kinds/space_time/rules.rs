@@ -31,7 +31,7 @@ impl Diagram {
     /// Returns the process's clocks just before `event`, and the timestamps on the message that `event`
     /// receives, if any.
     pub fn inputs(&self, event: Event, clock: impl Fn(Event) -> Clock) -> [Clock; 2] {
-        [self.previous(event), self.sender(event)].map(|cause| cause.map(&clock).unwrap_or_default())
+        [self.previous(event), self.sender(event)].map(|cause| cause.map_or_default(&clock))
     }
 
     /// Returns a shortest causal chain from `from` to `to` (Lamport 1978, "The Partial Ordering"). The chain

@@ -64,7 +64,7 @@ impl Checkpoints {
         self.nodes.resize_with(self.nodes.len().max(node.index() + 1), Vec::new);
         self.nodes[node.index()].push(Entry {
             state: Rc::downgrade(state),
-            fallback: fallback.map(Rc::downgrade).unwrap_or_default(),
+            fallback: fallback.map_or_default(Rc::downgrade),
             work_saved: state.work_since(fallback),
         });
         for entries in &mut self.nodes {

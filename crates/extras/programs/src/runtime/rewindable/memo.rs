@@ -49,7 +49,7 @@ pub struct State {
 
 impl State {
     pub fn usage(&self) -> Usage {
-        self.last_step().map(|step| step.usage).unwrap_or_default()
+        self.last_step().map_or_default(|step| step.usage)
     }
 
     pub(super) fn last_step(&self) -> Option<&Step> {

@@ -5,8 +5,8 @@ use netsplit_wasi::{Environment, Fault, Output};
 use wasm_encoder::ValType::{self, I32, I64};
 use wasm_encoder::{
     CodeSection, ConstExpr, EntityType, ExportKind, ExportSection, Function, FunctionSection, GlobalSection,
-    GlobalType, ImportSection, InstructionSink, MemArg, MemorySection, MemoryType, Module, RefType,
-    TableSection, TableType, TypeSection,
+    GlobalType, ImportSection, InstructionSink, MemArg, MemArgTarget, MemorySection, MemoryType, Module,
+    RefType, TableSection, TableType, TypeSection,
 };
 
 const POLL: u32 = 0;
@@ -17,7 +17,7 @@ pub const MAIN: u32 = 4;
 const START: u32 = 5;
 
 const WASI: &str = "wasi_snapshot_preview1";
-pub const ANYWHERE: MemArg = MemArg { offset: 0, align: 0, memory_index: 0 };
+pub const ANYWHERE: MemArg = MemArg { offset: 0, align: 0, target: MemArgTarget::Memory(0), ordering: None };
 
 pub struct Shape {
     /// A function with four parameters.

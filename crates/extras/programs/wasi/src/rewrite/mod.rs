@@ -100,7 +100,8 @@ impl<'a> Rewriter<'a> {
             Payload::MemorySection(_) => module.section(&memory_section(outline.memory_pages[0])),
             Payload::GlobalSection(_) => module.section(&global_section()),
             Payload::ExportSection(_) => module.section(&export_section(runtime.entry)),
-            _ => module.section(&RawSection { id, data: &self.bytes[range.start as usize..range.end as usize] }),
+            _ => module
+                .section(&RawSection { id, data: &self.bytes[range.start as usize..range.end as usize] }),
         };
         Ok(())
     }

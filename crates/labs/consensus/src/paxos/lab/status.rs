@@ -83,7 +83,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Finished if let Some(test) = test_proposal(world) => (test, None),
         Working | Finished => {
             let margin = margin(world, observation);
-            (margin.as_ref().map(|margin| reserve(world, margin)).unwrap_or_default(), margin)
+            (margin.as_ref().map_or_default(|margin| reserve(world, margin)), margin)
         }
         Blocked | Partial => (obstacle(world, &observation.unserved()), None),
         _ => (String::new(), None),

@@ -19,7 +19,7 @@ pub fn log(slots: &[NodeState<Pbft>], config: &Config) -> Panel {
         let mut cells: Vec<_> = cells(&slot.disk).take_while(|cell| cell.index >= first).collect();
         cells.reverse();
         let h = slot.disk.low_water_mark();
-        let marks = Some(LogIndexMarker { name: "h", index: h }).filter(|_| h >= first).into_iter().collect();
+        let marks = (h >= first).then_some(LogIndexMarker { name: "h", index: h }).into_iter().collect();
         LogGridRow { node: NodeId::from(place), cells, marks }
     };
     Panel::Grid { title: msg!("Requests"), first, rows: replicas.iter().enumerate().map(row).collect() }

@@ -87,8 +87,7 @@ fn command(cast: &Participants, rng: &mut RandomStream) -> Option<Input> {
 }
 
 fn server_command(cast: &Participants, rng: &mut RandomStream) -> CommandCall {
-    let target =
-        cast.random_with_role("server", rng).map(|server| cast.name(server).to_owned()).unwrap_or_default();
+    let target = cast.random_with_role("server", rng).map_or_default(|server| cast.name(server).to_owned());
     match rng.random_in_range(0, 15) {
         0..=5 => CommandCall::new("timeout-now", &[]),
         6..=8 => CommandCall::new("transfer", &[("to", &target)]),

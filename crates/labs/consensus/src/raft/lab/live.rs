@@ -51,7 +51,7 @@ pub fn configuration(world: &World) -> Configuration {
     // A spare has no configuration until it's added.
     let informed = servers(world).iter().filter(|server| history(*server).latest().all_members().count() > 0);
     let authority = leader.or_else(|| informed.max_by_key(claim));
-    authority.map(|server| history(server).latest()).unwrap_or_default()
+    authority.map_or_default(|server| history(server).latest())
 }
 
 fn splits(world: &World) -> Vec<Split> {

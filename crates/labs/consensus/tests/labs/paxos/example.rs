@@ -84,7 +84,7 @@ fn the_values_that_can_be_chosen_from_random_states_follow_the_rule_of_phase_2a(
         for nth in 1..=draw(1, 9) {
             let n = draw(0, 1) * draw(1, 6);
             let vote = (n > 0).then_some((n, value_of[n as usize]));
-            let accepted = vote.map(|(n, value)| format!("{n}:{value}")).unwrap_or_default();
+            let accepted = vote.map_or_default(|(n, value)| format!("{n}:{value}"));
             lines.push(format!("given a{nth} promised={} accepted={accepted}", n + draw(0, 6)));
             votes.push(vote);
         }

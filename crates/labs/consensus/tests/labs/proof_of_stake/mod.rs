@@ -20,7 +20,7 @@ fn scene(id: &str) -> Played {
 #[test]
 fn block_1_is_the_first_checkpoint_to_be_justified_and_finalized() {
     let played = scene("final");
-    let first = |id| played.told(id).first().map(|(_, line)| line.clone()).unwrap_or_default();
+    let first = |id| played.told(id).first().map_or_default(|(_, line)| line.clone());
     assert!(first("proof-of-stake.justifies").contains("block 1"));
     assert!(first("proof-of-stake.finalizes").contains("block 1"));
     played.assert_nothing_violated();

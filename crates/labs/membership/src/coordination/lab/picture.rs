@@ -151,7 +151,7 @@ fn znode_card(world: &World, znodes: &[&(Path, Znode)]) -> Card {
         let parts = vec![value(path.to_string()), Part::Note(Note::toned(content, Tone::Follow))];
         return sheet(Some(Tone::Lead), parts);
     }
-    let owner = znode.creator.map(|(client, id)| session_note(world, client, id)).unwrap_or_default();
+    let owner = znode.creator.map_or_default(|(client, id)| session_note(world, client, id));
     let [upper, lower] = match znodes.get(1) {
         // The session is only that of the first znode.
         Some((next, _)) => [owner, Note::new(t!("{next} comes later", next))],

@@ -43,7 +43,7 @@ fn card(world: &World, me: NodeId) -> Card {
         };
         world.ids().filter(|other| *other != me).map(row).collect()
     } else {
-        vec![Part::Note(member.map(|member| summary(world, member)).unwrap_or_default())]
+        vec![Part::Note(member.map_or_default(|member| summary(world, member)))]
     };
     let decides = |timer: &Timer| !matches!(timer, Timer::Period);
     let timeout = world.first_countdown(me, decides);

@@ -17,7 +17,7 @@ messages! {
         label: if *needed { t!("new to me") } else { t!("I already knew") },
         fields: [update_fields(update), msg!("needed") => needed];
     Message::Digest(update) => request(label!("Digest" => "digest"), Tone::Follow).routine(),
-        fields: [update.as_ref().map(update_fields).unwrap_or_default()];
+        fields: [update.as_ref().map_or_default(update_fields)];
     Message::Want => reply(label!("Want" => "want"), Tone::Candidate).routine();
     Message::Update(update) => reply(UPDATE, tone(update)),
         label: if update.is_certificate { t!("death certificate") } else { UPDATE.text() },

@@ -70,7 +70,7 @@ fn disc(world: &World, node: NodeId, card: Card) -> Card {
         Tone::Bad => RED,
         _ => BLUE,
     });
-    let held = slot.disk.update().map(|held| holding(world, held)).unwrap_or_default();
+    let held = slot.disk.update().map_or_default(|held| holding(world, held));
     let remark = match slot.health {
         Health::Crashed => t!("crashed"),
         Health::Paused => t!("paused"),

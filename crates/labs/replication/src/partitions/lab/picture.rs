@@ -230,7 +230,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
     let trouble = if is_refusing(world, node) {
         t!("no quorum: refuses").to_owned()
     } else {
-        missed.map(|write| t!("has missed {write}", write)).unwrap_or_default()
+        missed.map_or_default(|write| t!("has missed {write}", write))
     };
     let progress = match round.filter(|_| trouble.is_empty()) {
         Some(round) => {

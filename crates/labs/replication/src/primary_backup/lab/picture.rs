@@ -89,7 +89,7 @@ fn server_card(world: &World, node: NodeId) -> Card {
         Some(Role::Backup) => (t!("backup"), disk.committed),
         None => ("", disk.committed),
     };
-    let note = || server.map(|server| condition(world, node, server)).unwrap_or_default();
+    let note = || server.map_or_default(|server| condition(world, node, server));
     let tally = server.and_then(|server| tally(world, node, server));
     let is_backup = server.is_some_and(|server| matches!(server.role, Role::Backup));
     Card {

@@ -35,7 +35,7 @@ fn request(world: &World, need: Need) -> Request {
     if world.config.asks {
         Request::default()
     } else if takes_turns(world) {
-        next_in_turn(world).map(|worker| ask(worker).into()).unwrap_or_default()
+        next_in_turn(world).map_or_default(|worker| ask(worker).into())
     } else {
         ask(need.user).into()
     }

@@ -78,7 +78,7 @@ fn balancer_card(world: &World, balancer: Option<&Balancer>) -> Card {
         width: 110,
         parts: vec![
             Part::Note(Note { has_two_lines: true, ..Note::new(algorithm) }),
-            Part::Note(balancer.map(rotation_note).unwrap_or_default()),
+            Part::Note(balancer.map_or_default(rotation_note)),
         ],
         ..world.card(BALANCER)
     }

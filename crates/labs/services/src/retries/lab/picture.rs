@@ -72,7 +72,7 @@ fn crowd_card(world: &World, node: NodeId) -> Card {
         0 => Bubble::new(describe_queue(caller.open.len() as u64)),
         count => Bubble::bad(tn!(count as u64, "{n} timed out, retrying", "{n} timed out, retrying")),
     });
-    let parts = vec![Part::Note(caller.map(|caller| protection(world, caller)).unwrap_or_default())];
+    let parts = vec![Part::Note(caller.map_or_default(|caller| protection(world, caller)))];
     Card { form: CardForm::Crowd, width: 112, bubble, parts, ..world.card(node) }
 }
 
@@ -103,7 +103,7 @@ fn calls_row(world: &World, service: NodeId) -> Part {
 }
 
 fn layer_card(world: &World, node: NodeId) -> Card {
-    let protection = caller(world, node).map(|caller| protection(world, caller)).unwrap_or_default();
+    let protection = caller(world, node).map_or_default(|caller| protection(world, caller));
     Card {
         status: String::new(),
         width: 124,
@@ -119,7 +119,7 @@ fn service_card(world: &World, node: NodeId) -> Card {
     };
     let calls = service.into_iter().flat_map(|service| &service.queue);
     let arrivals = calls.map(|call| world.true_time(node, call.since)).collect();
-    let verdict = service.map(|service| verdict(world, node, service)).unwrap_or_default();
+    let verdict = service.map_or_default(|service| verdict(world, node, service));
     let calls = (world.config.layers > 1).then(|| calls_row(world, node));
     Card {
         icon: Icon::Server,

@@ -25,8 +25,7 @@ pub fn document(spans: &[Span]) -> DownloadableFile {
 fn resource(span: &Span) -> String {
     let name = service_spec(span.service).map_or(SERVICES[0].name, |part| part.name);
     let context = span.context;
-    let parent =
-        context.parent.map(|parent| format!("\"parentSpanId\":\"{parent:016x}\",")).unwrap_or_default();
+    let parent = context.parent.map_or_default(|parent| format!("\"parentSpanId\":\"{parent:016x}\","));
     let status = if span.failed { format!("{{\"code\":{ERROR}}}") } else { "{}".to_owned() };
     let nanos = |at: Micros| u128::from(BEGINNING) * 1_000_000_000 + u128::from(at) * 1_000;
     let from = nanos(span.start);

@@ -158,7 +158,7 @@ pub fn logs(slots: &[NodeState<Tracing>], monitors: &Monitors) -> Panel {
     }
     lines.sort_unstable_by_key(|(at, node, _)| (*at, *node));
 
-    let id = trace.map(short).unwrap_or_default();
+    let id = trace.map_or_default(short);
     let row = |(at, node, begins): (Micros, NodeId, bool)| {
         let event = if begins { t!("started") } else { t!("finished") };
         vec![Value::Time(at), node.into(), id.clone().into(), event.into()]

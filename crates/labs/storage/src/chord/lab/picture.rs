@@ -123,7 +123,7 @@ fn finger_table(world: &World, node: NodeId, trail: Option<&Trail>) -> FingerTab
         },
         fingers,
         chosen: listed.iter().rposition(|peer| Some(&peer.node) == first_hop),
-        remark: trail.map(|trail| remark(world, trail)).unwrap_or_default(),
+        remark: trail.map_or_default(|trail| remark(world, trail)),
     }
 }
 

@@ -135,7 +135,7 @@ fn master_card(world: &World, order: &[u32]) -> Card {
     };
     let chunks = chunks(world);
     let all = world.config.copies;
-    let late = master.map(|master| late_servers(world, master)).unwrap_or_default();
+    let late = master.map_or_default(|master| late_servers(world, master));
     let is_trusted =
         |server: &NodeId| master.is_none_or(|master| master.alive.contains(server)) && !late.contains(server);
     let replicas =
@@ -159,7 +159,7 @@ fn master_card(world: &World, order: &[u32]) -> Card {
     };
     let cells = order.iter().map(|number| (*number, cell(*number).legend("chunk"))).collect();
 
-    let note = master.map(|master| master_note(world, master)).unwrap_or_default();
+    let note = master.map_or_default(|master| master_note(world, master));
     let mut members = chunks.iter().flat_map(|chunk| &chunk.members);
     let is_unaware = master.is_some() && members.any(|it| is_silent(world, *it) && is_trusted(it));
     let is_outdated = order.iter().any(|number| {
@@ -260,7 +260,7 @@ fn server_card(world: &World, server: NodeId, order: &[u32]) -> Card {
     let mut parts = vec![Part::Cells { cells: trimmed(cells, CHUNKS_FITTING - 1), lines: 1 }];
     if world.config.size > TINY_CHUNK {
         let last = count.checked_sub(1).and_then(|last| world.node(server).disk.replicas.get(&last));
-        parts.push(Part::Tags { tags: last.map(contents).unwrap_or_default(), lines: 2 });
+        parts.push(Part::Tags { tags: last.map_or_default(contents), lines: 2 });
     }
 
     let card = Card { width: 121, parts, ..world.card(server) };

@@ -11,7 +11,7 @@ pub fn all(slots: &[NodeState<MapReduce>]) -> Vec<Panel> {
 }
 
 fn words(job: Option<&Job>) -> Panel {
-    let counts = job.map(Job::counts).unwrap_or_default();
+    let counts = job.map_or_default(Job::counts);
     let rows = counts.0.into_iter().map(|(word, count)| vec![word.into(), count.into()]).collect();
     Panel::Table { title: msg!("Words"), head: vec![msg!("Word"), msg!("Count")], rows }
 }

@@ -209,7 +209,7 @@ fn struck_out(tasks: impl Iterator<Item = usize>, note: Note) -> Option<Cell> {
 }
 
 fn master_card(world: &World) -> Card {
-    let status = job(world).filter(|job| job.exists()).map(|job| job_status(world, job)).unwrap_or_default();
+    let status = job(world).filter(|job| job.exists()).map_or_default(|job| job_status(world, job));
     Card { icon: Icon::Fork, status, width: 310, ..world.card(MASTER) }
 }
 
@@ -238,7 +238,7 @@ fn progress(world: &World, job: &Job) -> String {
 
 fn split_card(world: &World, split: u32) -> Card {
     let words = input_splits(world).into_iter().nth(split as usize).filter(|words| !words.is_empty());
-    let text = words.map(|words| format!("{}: {}", split + 1, words.join(" "))).unwrap_or_default();
+    let text = words.map_or_default(|words| format!("{}: {}", split + 1, words.join(" ")));
     Card {
         form: CardForm::Sheet,
         width: if world.config.splits == 4 { 190 } else { 160 },

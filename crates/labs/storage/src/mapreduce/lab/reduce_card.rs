@@ -21,7 +21,7 @@ struct Reducer {
 
 pub fn reduce_card(world: &World, part: u32) -> Card {
     let job = job(world);
-    let task = job.map(|job| job.reduces[part as usize].clone()).unwrap_or_default();
+    let task = job.map_or_default(|job| job.reduces[part as usize].clone());
     let is_done = task.is_completed();
     let output = if is_done { job.map(|job| &job.output[part as usize]) } else { None };
     let reducer = reducer(world, part, &task);

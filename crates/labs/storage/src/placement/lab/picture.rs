@@ -164,7 +164,7 @@ fn keeper_card(world: &World) -> Card {
         Scheme::Rendezvous => t!("highest hash(key, node)").to_owned(),
         Scheme::Crush => t!("a rack, then a node").to_owned(),
     };
-    let moved = world.monitors.change.as_ref().map(|change| moved_note(world, change)).unwrap_or_default();
+    let moved = world.monitors.change.as_ref().map_or_default(|change| moved_note(world, change));
     let moved = Note { tone: Some(Tone::Lead), ..moved };
     Card { parts: vec![Part::Note(Note::new(rule)), Part::Note(moved)], ..card }
 }
@@ -246,7 +246,7 @@ fn client_card(world: &World, client: NodeId) -> Card {
     let (Some(operation), Some(_)) = (world.latest_operation(client), world.node(client).state) else {
         return Card { tone: None, bubble: None, ..card };
     };
-    let key = operation.key.trim_start_matches('k').parse().map(key_title).unwrap_or_default();
+    let key = operation.key.trim_start_matches('k').parse().map_or_default(key_title);
     let bubble = match &operation.ended {
         None if is_read_cut_off(world, client) => Bubble::bad(t!("Can't reach {key}", key)),
         None => Bubble::new(t!("Reading {key}…", key)),

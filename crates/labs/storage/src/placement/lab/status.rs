@@ -96,7 +96,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Description::new("", availability(world))
     } else {
         let headline = shortfall(world, observation, &coverage);
-        headline.map(|headline| Description::new(headline, brief_cause(observation))).unwrap_or_default()
+        headline.map_or_default(|headline| Description::new(headline, brief_cause(observation)))
     };
     let sides = coverage.side_notes(world.sides(), &|client, count| readable(world, client, count), unused);
     Description { sides, ..description }

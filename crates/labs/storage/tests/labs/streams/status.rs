@@ -120,7 +120,7 @@ fn the_readers_event_is_held_up_at_a_partition_and_followed_until_it_is_counted(
     for (input, ms, words) in steps {
         player.act(&input).expect("the input is valid");
         wait(&mut player, ms * MS);
-        let text = player.own_action().map(|own| own.text(player.node_titles())).unwrap_or_default();
+        let text = player.own_action().map_or_default(|own| own.text(player.node_titles()));
         assert!(text.contains(words), "{text}");
     }
 }

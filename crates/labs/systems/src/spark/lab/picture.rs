@@ -89,7 +89,7 @@ fn executor(world: &World, node: NodeId) -> Card {
             .countdown(node, Timer::Task)
             .map(|work| (work.due.saturating_sub(work.whole), work.due)),
         hue: task.map(|task| hue(task, world)),
-        label: task.map(block_name).unwrap_or_default(),
+        label: task.map_or_default(block_name),
         legend: "task",
         ..Gauge::default()
     };

@@ -135,7 +135,7 @@ fn channel(world: &World, from: NodeId, to: NodeId, snapshot: Option<&Snapshot>)
 
 fn add_time_lines(picture: &mut Picture, world: &World, snapshot: Option<&Snapshot>) -> Vec<Block> {
     let remarks = vec![(story::RECORDS.0.id, Note::toned(t!("the cut"), Tone::Candidate))];
-    let cut = snapshot.map(|snapshot| snapshot.cut.clone()).unwrap_or_default();
+    let cut = snapshot.map_or_default(|snapshot| snapshot.cut.clone());
     let diagram = SequenceDiagram { remarks, cut, ..SequenceDiagram::default() };
     let diagram = Block::Figure(picture.add_figure(Figure::Sequence(diagram)));
     // A line of bare cards could wrap, and two cards would then share a lane.
@@ -166,7 +166,7 @@ fn payment_cell((from, to, amount): (NodeId, NodeId, u64)) -> Cell {
 fn sum_card(world: &World, snapshot: Option<&Snapshot>) -> Card {
     let by_hand = world.config.by_hand;
     let in_banks = snapshot.map_or(0, |snapshot| snapshot.recorded().in_banks());
-    let payments = snapshot.map(|snapshot| payments_in_transit(world, snapshot)).unwrap_or_default();
+    let payments = snapshot.map_or_default(|snapshot| payments_in_transit(world, snapshot));
     let in_transit: u64 = payments.iter().map(|(_, _, amount)| amount).sum();
     // A partial sum could be mistaken for a bank's balance, so only the finished snapshot is added up.
     let total = snapshot.is_some_and(Snapshot::is_complete).then_some(in_banks + in_transit);

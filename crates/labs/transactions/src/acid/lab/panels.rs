@@ -94,7 +94,7 @@ fn rows(database: Option<&Database>, disk: &Disk) -> Panel {
         let stored = database.map(|database| &database.rows[row.index()]);
         let old =
             stored.into_iter().flat_map(|stored| &stored.old).map(|(_, image)| version(*image)).collect();
-        let locks = database.map(|database| locks(database, row)).unwrap_or_default();
+        let locks = database.map_or_default(|database| locks(database, row));
         vec![
             row.into(),
             stored.map_or(Value::None, |stored| version(stored.image)),

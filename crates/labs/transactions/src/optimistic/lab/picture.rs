@@ -100,7 +100,7 @@ fn table(me: NodeId, row: &optimistic::Row) -> Table {
 
     let line = |at: &Timestamp| {
         let cell = |column: &Column| {
-            column.iter().find(|(time, _)| time == at).map(|(_, text)| text.clone()).unwrap_or_default()
+            column.iter().find(|(time, _)| time == at).map_or_default(|(_, text)| text.clone())
         };
         if locked == Some(*at) {
             let cells = [stamp(*at), t!("{amount} pending", amount = cell(&data)), cell(&lock)];
@@ -110,7 +110,7 @@ fn table(me: NodeId, row: &optimistic::Row) -> Table {
             return vec![Note::new(stamp(*at)), Note::default(), Note::toned(t!("rolled back"), Tone::Bad)];
         }
         let record = row.writes.iter().find(|record| record.commit == *at);
-        let pointer = record.map(|record| format!("data @ {}", stamp(record.start))).unwrap_or_default();
+        let pointer = record.map_or_default(|record| format!("data @ {}", stamp(record.start)));
         vec![Note::new(stamp(*at)), Note::new(cell(&data)), Note::default(), Note::toned(pointer, Tone::Good)]
     };
     Table {

@@ -35,8 +35,8 @@ impl Output {
         let paragraphs = [
             summary.figures(),
             checks.chain(notes).collect(),
-            summary.error.as_ref().map(describe_error).unwrap_or_default(),
-            summary.failure.as_ref().map(describe_failure).unwrap_or_default(),
+            summary.error.as_ref().map_or_default(describe_error),
+            summary.failure.as_ref().map_or_default(describe_failure),
             self.conclusion(args),
             describe_beyond(summary, args),
         ];

@@ -75,7 +75,7 @@ fn why_safe(servers: &Servers, log: &Log, index: u64) -> Option<String> {
         return Some(t!("The entry is committed, so every future leader has it.").to_owned());
     }
     let term = log.recorded(index)?.term;
-    let supporters = rival(servers, log, index).map(|it| servers.supporters(it)).unwrap_or_default();
+    let supporters = rival(servers, log, index).map_or_default(|it| servers.supporters(it));
     let guards = servers.members.except(supporters);
     // The guards ignore a leader from before the entry's term.
     let has_power = |node: NodeId| {

@@ -38,7 +38,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let mut activity = match rejected {
         Some(_) if has_lost_lease => Row::new(t!("lease"), t!("expired")).legend("expired"),
         Some(_) => Row::new(t!("last request"), t!("rejected")).legend("rejected"),
-        None => worker.map(|worker| activity(world, worker)).unwrap_or_default(),
+        None => worker.map_or_default(|worker| activity(world, worker)),
     };
     if rejected.is_some() {
         token_row.tone = Some(Tone::Bad);

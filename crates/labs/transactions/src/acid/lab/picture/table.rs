@@ -61,7 +61,7 @@ fn in_memory(database: &Database, disk: &Disk, row: acid::Row) -> Option<Row> {
     let lock = lock(database, row);
     let waiter = waiter(database, row);
     let writer = image.by.and_then(|tx| database.transaction(tx));
-    let now = image.value.map(|value| value.to_string()).unwrap_or_default();
+    let now = image.value.map_or_default(|value| value.to_string());
     // A phone has room for only one remark beside the lock.
     let (value, suffix) = match writer.and_then(|writer| value_before(writer, row, disk)) {
         _ if writer.is_none() || waiter.is_some() => (now, ""),

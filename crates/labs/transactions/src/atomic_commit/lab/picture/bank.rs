@@ -20,7 +20,7 @@ pub fn card(world: &World, node: NodeId) -> Card {
     let transfer = voted.map(|part| part.transfer).or(prepared.map(|(_, transfer)| transfer));
     let is_locked = parts.iter().any(|part| part.locked);
     let subject = if world.config.accounts {
-        let suffix = transfer.map(|transfer| change(transfer.change(node))).unwrap_or_default();
+        let suffix = transfer.map_or_default(|transfer| change(transfer.change(node)));
         Row { suffix, ..Row::new(t!("Account"), format!("€{}", disk.balance)).legend("account") }
     } else {
         state(voted, durable_record(disk, bank.is_some()))
