@@ -33,7 +33,7 @@ async function measure(rules, warmUp, span) {
       }),
     );
   const start = await frame();
-  for (let last = start.time; last < start.time + span; ) {
+  for (let last = start.time; last < start.time + span;) {
     const { time, ...parts } = await frame();
     for (const [what, took] of Object.entries({ ...parts, interval: time - last })) all[what].push(took);
     last = time;

@@ -117,7 +117,7 @@ export const TIME_SLIDER = 'input[type=range][aria-label="Time"]';
 // Drags the Time slider to the simulated time `ms`. If that is out of range, drags to the end repeatedly until it is in range.
 export async function seek(page, ms) {
   await pause(page);
-  for (let reached = -1; ; ) {
+  for (let reached = -1; ;) {
     const { time } = await eventually("the Time slider is shown", () => page.evaluate(dragSlider, [TIME_SLIDER, ms]));
     assert.ok(time > reached, `the Time slider ends at ${time} ms and does not grow`);
     const shown = await eventually(`${time} ms is shown`, async () => {

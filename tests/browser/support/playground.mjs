@@ -35,7 +35,7 @@ export async function explanations(programs) {
   for (const program of programs) {
     const before = location.hash;
     editor.text = program;
-    for (const end = performance.now() + 30_000; location.hash === before || document.querySelector("[data-lab][aria-busy]"); ) {
+    for (const end = performance.now() + 30_000; location.hash === before || document.querySelector("[data-lab][aria-busy]");) {
       if (performance.now() > end) throw new Error(`this was never run: ${program}`);
       await new Promise((resolve) => setTimeout(resolve, 20));
     }

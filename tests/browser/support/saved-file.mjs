@@ -18,7 +18,7 @@ export function onDisk(html) {
 // Returns the files of a zip archive as {name: buffer}, by walking its central directory.
 export function unzip(zip) {
   const files = {};
-  for (let at = zip.readUInt32LE(zip.length - 6); zip.readUInt32LE(at) === 0x02014b50; ) {
+  for (let at = zip.readUInt32LE(zip.length - 6); zip.readUInt32LE(at) === 0x02014b50;) {
     const [nameLength, extraLength, commentLength] = [28, 30, 32].map((field) => zip.readUInt16LE(at + field));
     const header = zip.readUInt32LE(at + 42);
     const data = header + 30 + zip.readUInt16LE(header + 26) + zip.readUInt16LE(header + 28);

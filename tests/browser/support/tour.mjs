@@ -59,7 +59,7 @@ function prepare(patience) {
   };
   // Polls `ask` until it returns a truthy value, and returns that value.
   const until = async (what, ask) => {
-    for (const end = performance.now() + patience; ; ) {
+    for (const end = performance.now() + patience; ;) {
       const answer = ask();
       if (answer) return answer;
       if (performance.now() > end) throw new Error(`never happened: ${what}; the page says: ${document.body.innerText.slice(0, 300)}`);
@@ -249,7 +249,7 @@ export function tour(engine, launch, missing) {
     await home();
     await browser.run(showImage, readFileSync(new URL("../../../docs/pictures/raft.svg", import.meta.url), "utf8"));
     const seen = new Set();
-    for (const end = Date.now() + PATIENCE; seen.size < 4; ) {
+    for (const end = Date.now() + PATIENCE; seen.size < 4;) {
       assert.ok(Date.now() < end, "the picture stands still");
       seen.add((await browser.screenshot()).toString("base64"));
     }

@@ -76,7 +76,7 @@ async function freePort() {
 
 // Retries `ask`, because the driver takes a moment to start listening.
 async function answering(ask) {
-  for (const end = Date.now() + PATIENCE; ; ) {
+  for (const end = Date.now() + PATIENCE; ;) {
     try {
       return await ask();
     } catch (error) {

@@ -66,7 +66,7 @@ const put = (type, c, o, v, e) =>
   lines.push(
     `{:index ${lines.length}, :time ${(t += 1e6 + int(9e6))}, :type :${type}, :process ${ids[c]}, :f :${o.f}, :value [${c >> 1} ${v}]${e ? `, :error ${e}` : ""}}\n`,
   );
-for (let left = 30; left || open.some(Boolean); ) {
+for (let left = 30; left || open.some(Boolean);) {
   // each operation takes effect at one step between its two lines
   const c = int(4),
     k = c >> 1,
