@@ -73,7 +73,7 @@ pageTest("a scenario pauses at its end with a notice, and Play continues the run
 
 pageTest("a violation pauses the run, names the property and can replay its causes", { route: "#/raft?scenario=figure-8-bug" }, async ({ page }) => {
   await realTime(page);
-  const notice = alert(page).filter({ hasText: "Leader Completeness is violated" });
+  const notice = alert(page).filter({ hasText: "“Leader Completeness” is violated" });
   await notice.waitFor();
   const there = await state(page);
   assert.equal(there.running, false);

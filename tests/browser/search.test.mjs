@@ -108,8 +108,8 @@ pageTest(
       return !now.running && (await violated(page).count()) > 0 && now;
     });
     const property = await violated(page).first().getAttribute("data-check");
-    assert.ok(found.sentence.includes(`${property} is violated after`), `${property}: ${found.sentence}`);
-    await page.getByRole("alert").getByText(`${property} is violated`).waitFor();
+    assert.ok(found.sentence.includes(`“${property}” is violated after`), `${property}: ${found.sentence}`);
+    await page.getByRole("alert").getByText(`“${property}” is violated`).waitFor();
 
     // The saved scenario reproduces the violation on the command line.
     const download = page.waitForEvent("download");
@@ -288,7 +288,7 @@ for (const [, lab, rule] of sample([...soonest.values()], 24)) {
       // A recorded run stays for as long as it is valid, so it needn't be what the search finds today.
       const { property, inputs } = nativeViolation(lab, "--set", `${rule}=off`, "--jobs", "1");
       const steps = inputs === 0 ? "in an undisturbed run" : `after ${inputs} action${inputs === 1 ? "" : "s"}`;
-      assert.ok((await sentence(page).innerText()).includes(`${property} is violated ${steps}: `), await sentence(page).innerText());
+      assert.ok((await sentence(page).innerText()).includes(`“${property}” is violated ${steps}: `), await sentence(page).innerText());
     },
   );
 }
@@ -362,3 +362,15 @@ if (THOROUGH)
       await leadsIn(page);
     },
   );
+
+pageTest("the replay of a missed deadline starts before the action, and stops at the deadline", { route: "#/kubernetes", still: true }, async ({ page }) => {
+  await (await breakIt(page)).getByRole("switch", { name: "Replace missing pods", exact: true }).uncheck();
+  await button(page, "Try to break it").click();
+  await phase(page, "found");
+  await eventually("what was found is played", async () => BROKEN.test(await branch(page).innerText()));
+  assert.match(await region(page).getByRole("list", { name: "Steps" }).innerText(), /Control plane: Delete/);
+  assert.equal(await page.getByText("No guarantee has been violated yet.").count(), 0);
+  await unfreezeTime(page);
+  await playOut(page);
+  await page.getByRole("alert").getByText("“Reconciliation” didn't become true in time.").waitFor();
+});

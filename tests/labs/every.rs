@@ -147,6 +147,7 @@ macro_rules! common_tests {
         tests_from! { rules, $id:
             quick the_search_finds_no_violation_with_all_rules_on,
             quick every_rule_has_a_recorded_run_that_violates_a_property_without_it,
+            slow every_counterexample_starts_before_its_actions_and_stops_at_the_violation,
             shipping the_lab_has_counterexamples_and_a_safe_variant,
         }
         tests_from! { settings, $id:

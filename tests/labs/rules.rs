@@ -7,11 +7,12 @@
 //! If the search finds nothing with a rule off, either the rule is unnecessary or a property is missing.
 
 use netsplit_catalogue::{labs, link, resolve};
+use netsplit_engine::controls::Notice;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::{Scenario, preset};
 use netsplit_engine::search::{Failure, Search, SearchQuestion, Shard, Shrinker};
 use netsplit_lab_folders::folder_of;
-use netsplit_sim::PropertyStatus;
+use netsplit_sim::{PropertyStatus, When};
 use netsplit_test_support::effort::{effort, first_seed};
 use netsplit_test_support::golden_files;
 use netsplit_test_support::runs::{on_all_cores, schedules_or};
@@ -20,6 +21,9 @@ use std::sync::Mutex;
 
 /// The maximum number of schedules to try when looking for a violation with a rule off.
 const RUNS: u64 = 100_000;
+
+/// A reader who has watched for this long has given up.
+const REPLAY_SECONDS_MAX: f64 = 150.0;
 
 fn search(lab: &Lab, off: Option<&str>, seed: u64) -> Search {
     let settings = off.map(|rule| (rule.to_owned(), 0)).into_iter().collect();
@@ -93,6 +97,38 @@ pub fn every_rule_has_a_recorded_run_that_violates_a_property_without_it(lab: &'
     let text: String = lines.into_inner().expect("no thread panics").into_values().collect();
     let differ = golden_files::difference(&file, &text);
     golden_files::assert_unchanged(&Vec::from_iter(differ));
+}
+
+/// Replays each rule's counterexample as *Try to break it* does.
+pub fn every_counterexample_starts_before_its_actions_and_stops_at_the_violation(lab: &'static Lab) {
+    let variants = labs::variants(lab.about.id).expect("the lab is registered");
+    let start = When::after_all_events_at(0);
+    for line in
+        variants.counterexamples.lines().filter(|line| line.starts_with(&format!("{} ", lab.about.id)))
+    {
+        let (what, link) = line.split_once(": #/m/").expect("a line ends with its link");
+        let run = link::decode(link).expect("a link of ours");
+        let mut playback = resolve::playback(&preset::fresh(lab)).expect("a lab can be opened");
+        playback.play_scenario_as_new_branch(lab, &run, String::new(), start).expect("the run fits its lab");
+        let begins = playback.player().current_instant().at;
+        let first = run.inputs.first().map_or(run.shown.at, |first| first.when.at);
+        assert!(begins < first || begins == 0, "{what}: starts at {begins} µs, and acts at {first} µs");
+
+        let mut seconds = 0.0;
+        while playback.is_playing() && seconds < REPLAY_SECONDS_MAX {
+            playback.advance_by_real_seconds(0.1, || 0.0);
+            seconds += 0.1;
+        }
+        eprintln!("SECONDS {seconds:.0} {what} {begins} {first} {}", playback.player().current_instant().at);
+        let Some(Notice::Violation { property, .. }) = playback.notice else {
+            panic!("{what}: after {seconds:.0} s, the notice is {:?}", playback.notice);
+        };
+        let player = playback.player();
+        let verdict = player.world().verdicts().into_iter().find(|it| it.property.label.id() == property);
+        let verdict = verdict.expect("the notice names a property of the lab");
+        let due = verdict.violation.map(|violation| violation.when.at).or(verdict.missed_deadline);
+        assert_eq!(Some(player.current_instant().at), due, "{what}");
+    }
 }
 
 pub fn the_lab_has_counterexamples_and_a_safe_variant(lab: &'static Lab) {

@@ -39,7 +39,7 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
         // Half of the readers look before anything else has happened.
         work_for(&mut *world, dice.below(2) * dice.below(time));
 
-        let status = status_of(lab, &*world);
+        let status = status_of(&*world);
         let text = status.text();
         let words = text.split_whitespace().count();
         long += u64::from(words > Status::WORDS_MAX);
@@ -147,7 +147,7 @@ pub fn a_one_way_cut_is_told_the_right_way_round(lab: &'static Lab) {
                 return;
             }
             work_for(&mut *world, 1_000 * MS);
-            let text = status_of(lab, &*world).text();
+            let text = status_of(&*world).text();
             let wrong = if is_deaf {
                 vec![format!("{title} can't reach"), format!("{title} can reach only")]
             } else {
@@ -166,10 +166,10 @@ pub fn after_a_crash_the_margin_counts_further_crashes(lab: &'static Lab) {
     let settings = larger.into_iter().filter(fits).map(|(key, value)| (key.to_owned(), value)).collect();
     let Ok(mut world) = lab.build(&settings, 1) else { return };
     work_for(&mut *world, 1_500 * MS);
-    let Some(margin) = status_of(lab, &*world).margin else { return };
+    let Some(margin) = status_of(&*world).margin else { return };
     apply(&mut *world, &Input::Crash(margin.among.iter().last().expect("a margin is among some nodes")));
     work_for(&mut *world, 3_000 * MS);
-    let status = status_of(lab, &*world);
+    let status = status_of(&*world);
     let text = status.text();
     assert!(status.margin.is_none_or(|left| left.crashes == 0) || text.contains(" more "), "{text}");
 }
@@ -179,7 +179,7 @@ pub fn dead_users_do_not_hide_dead_servers(lab: &'static Lab) {
     for node in all_running(&*world) {
         apply(&mut *world, &Input::Crash(node));
     }
-    let text = status_of(lab, &*world).text();
+    let text = status_of(&*world).text();
     let excuses = ["No requests", "No orders arrive", "No new orders", "No customer", "No client is running"];
     assert!(!excuses.iter().any(|excuse| text.contains(excuse)), "{text}");
 }
@@ -212,7 +212,7 @@ fn of_two_workers_that_are_cut_off_the_leader_is_named() {
         apply(world, &fault);
         work_for(world, time * MS);
     }
-    let status = status_of(split_brain, world);
+    let status = status_of(world);
     assert!(status.detail.starts_with("Worker 2 ") && status.evidence.starts_with("Worker 2 "), "{status:?}");
 }
 
@@ -229,7 +229,7 @@ fn while_servers_return_the_balancers_status_says_whether_requests_succeed() {
     }
     let mut headlines = BTreeSet::new();
     for _ in 0..40 {
-        let status = status_of(balancing, world);
+        let status = status_of(world);
         if status.headline == "New requests succeed." {
             let mut future = world.fork();
             work_for(&mut *future, 1_000 * MS);
@@ -247,7 +247,7 @@ fn while_servers_return_the_balancers_status_says_whether_requests_succeed() {
 fn a_status_that_blames_a_harmless_fault_is_caught() {
     let raft = lab("raft");
     let caught = |world: &dyn Sim, detail: &str| {
-        harmless_fault(world, &Status { detail: detail.to_owned(), ..status_of(raft, world) })
+        harmless_fault(world, &Status { detail: detail.to_owned(), ..status_of(world) })
     };
     let world = &mut *runs::world(raft, &[], 1);
     work_for(world, 600 * MS);
@@ -282,7 +282,7 @@ fn status_after(id: &str, faults: &[&str]) -> String {
         apply(world, &fault);
     }
     work_for(world, 2_000 * MS);
-    status_of(lab(id), world).text()
+    status_of(world).text()
 }
 
 #[test]

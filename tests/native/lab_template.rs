@@ -50,7 +50,7 @@ fn each_card_names_its_nodes_role() {
 
 #[test]
 fn the_default_status_notices_a_fault_without_guessing_its_effect() {
-    let status = |actions| status_of(&LAB, &*typed(&LAB, "", actions, 500).world);
+    let status = |actions| status_of(&*typed(&LAB, "", actions, 500).world);
     assert_eq!(status("").state, ServiceState::Working);
     let crashed = status("0 kill n2");
     assert_eq!(crashed.state, ServiceState::Unknown);

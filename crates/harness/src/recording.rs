@@ -27,7 +27,7 @@ pub fn json(player: &Player, verdicts: &[Verdict]) -> String {
         let name = verdict.property.label.text();
         let why = violation.line.plain_text(player.node_names());
         Some(
-            json!({ "message": format!("{name} is violated: {why}"), "hint": "", "events": [violation.when.events] }),
+            json!({ "message": format!("The property “{name}” is violated: {why}"), "hint": "", "events": [violation.when.events] }),
         )
     };
     let recording = Recording {

@@ -304,7 +304,7 @@ fn to_text(search: &Search, tried: &Tried) -> Result<String, String> {
     let verdict = world.verdicts().into_iter().find(|it| it.property.label.id() == found.property);
     let label = verdict.as_ref().map(|it| it.property.label);
     let heading = t!(
-        "{property} is violated at {time}, in schedule {number}:",
+        "The property “{property}” is violated at {time}, in schedule {number}:",
         property = label.map_or(found.property.as_str(), |label| label.text()),
         time = FormattedMs(found.at),
         number = found.run

@@ -188,7 +188,7 @@ fn to_text(ran: &Ran) -> String {
     if !ran.faithful {
         out += &field("", t!("recorded by another version: this run differs from the recorded one"));
     }
-    let mut status = status_of(ran.lab, &*ran.world);
+    let mut status = status_of(&*ran.world);
     out += &field(t!("status"), status.text());
     if status.state == ServiceState::Violated {
         status = service_status(&*ran.world);
@@ -319,7 +319,7 @@ fn to_json(ran: &Ran, why: Option<&Explanation>) -> String {
         "verdicts": verdicts.collect::<Vec<_>>(), "broken_assumptions": broken_assumptions(&**world),
         "warnings": ran.world.setting_warnings(), "link": route::address(&ran.scenario),
     });
-    let status = status_of(ran.lab, &**world);
+    let status = status_of(&**world);
     out["status"] = status_json(&status, ran);
     if status.state == ServiceState::Violated {
         out["status"]["service"] = status_json(&service_status(&**world), ran);

@@ -24,7 +24,7 @@ pub fn goal_and_caption_view(handle: &PlayerHandle, away: bool, close: &Callback
         html! {
             <p class={class!("goal", reached.is_some().then_some("reached"))} data-goal={goal.aim.name().clone()} data-par={goal.par.to_string()}
                 data-deeds={progress.actions.to_string()} data-reached={reached.is_some().to_string()}>
-                <span><b>{ t!("Goal:") }{ " " }</b>{ describe_goal(player.lab(), &goal.aim) }</span>
+                <span><b>{ t!("Goal:") }{ " " }</b>{ describe_goal(&player, &goal.aim) }</span>
                 <span class="num">{ t!("Par {par}", par = goal.par) }</span>
                 <span class="num">{ describe_action_count(progress.actions) }</span>
                 if let Some(reached) = reached { <span class="num"><span aria-hidden="true">{ "✔ " }</span>{ reached }</span> }

@@ -122,7 +122,7 @@ fn the_goal_missed_notice_is_cleared_by_the_next_action() {
     assert_eq!(watch(&mut playback), AdvanceOutcome::Jumped);
     assert!(!playback.refresh_after_change() && playback.is_playing());
     let Some(Notice::GoalMissed(text)) = &playback.notice else { panic!("{:?}", playback.notice) };
-    assert!(text.starts_with("Election Safety still holds"), "{text}");
+    assert!(text.starts_with("The property “Election Safety” still holds"), "{text}");
     assert_eq!(playback.screen_reader_text(), *text);
     assert!(playback.player().current_instant().at >= 2_500 * MS);
     playback.handle_msg(Side::Left, Msg::Act(Input::Restart(NodeId(0))));

@@ -50,7 +50,7 @@ fn the_status_is_cached_during_playback_and_exact_after_an_action() {
     player.advance_by_real_seconds(0.01);
     assert!(Rc::ptr_eq(&before, &player.status()));
     to_majority(&mut player, Input::Crash);
-    assert_eq!(*player.status(), status_of(player.lab(), player.world()));
+    assert_eq!(*player.status(), status_of(player.world()));
     player.seek_time(900 * MS);
     assert_eq!(player.status().state, Working);
 }

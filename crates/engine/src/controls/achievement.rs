@@ -1,8 +1,8 @@
 //! Shareable summaries of the user's achievement: the property broken, the rules turned off and the number of
 //! actions.
 
-use crate::lab::Lab;
 use crate::player::{Player, queries};
+use crate::scenario::verdict::property_name;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::Input;
 use netsplit_text::{t, tn, tr};
@@ -21,7 +21,7 @@ pub fn describe_achievement(player: &Player) -> Option<String> {
     };
     let (_, actions) = queries::goal_progress(&player.timeline)?.reached?;
     Some(match &goal.aim {
-        Aim::Violate(name) => describe_broken_property(player, name, actions),
+        Aim::Violate(id) => describe_broken_property(player, property_name(player.world(), id), actions),
         Aim::Reach(name) => {
             let milestone = player.lab().milestone_name(name);
             let lab = tr(player.lab().about.title);
@@ -43,10 +43,12 @@ fn describe_broken_property(player: &Player, property: &str, actions: usize) -> 
 }
 
 /// Describes a goal in a few words.
-pub fn describe_goal(lab: &Lab, aim: &Aim<String>) -> String {
+pub fn describe_goal(player: &Player, aim: &Aim<String>) -> String {
     match aim {
-        Aim::Violate(name) => t!("break {property}", property = name),
-        Aim::Reach(name) => lab.milestone_name(name).to_owned(),
+        Aim::Violate(id) => {
+            t!("break the property “{property}”", property = property_name(player.world(), id))
+        }
+        Aim::Reach(name) => player.lab().milestone_name(name).to_owned(),
     }
 }
 

@@ -233,6 +233,8 @@ impl Playback {
         player.pace.set_playing(scenario.digest.is_none() && fell_short.is_none());
         if player.pace.is_playing() {
             player.narrator.begin_in_silence(&player.timeline);
+        } else if !player.timeline.is_catching_up() {
+            player.stop_at_missed_deadline();
         }
         let violation = Notice::for_violation_here(&player);
         let mut playback = Playback::from_player(player);

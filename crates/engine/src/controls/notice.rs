@@ -3,6 +3,7 @@
 use super::achievement;
 use crate::player::{Player, queries};
 use crate::scenario::verdict::describe_causes;
+use crate::scenario::verdict::{describe_missed_deadline, property_name};
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_sim::{Cause, Micros, Violation};
 use netsplit_text::{clock, msg, t, tr};
@@ -121,19 +122,20 @@ impl Notice {
         })
     }
 
-    /// Returns a notice if the goal has been missed as of the instant shown.
+    /// Returns a notice if the goal has been missed, or a limit has been broken, as of the instant shown.
     pub fn for_missed_goal(player: &Player) -> Option<Notice> {
-        let goal = player
-            .current_branch()
-            .setup
-            .goal
-            .as_ref()
-            .filter(|_| queries::goal_progress(&player.timeline).is_some_and(|now| now.missed))?;
+        let progress = queries::goal_progress(&player.timeline)?;
+        if let Some(limit) = progress.broken {
+            let why = limit.describe(player.node_titles());
+            return Some(Notice::GoalMissed(t!("{why} Undo or start over.", why)));
+        }
+        let goal = player.current_branch().setup.goal.as_ref().filter(|_| progress.missed)?;
         Some(Notice::GoalMissed(match &goal.aim {
-            Aim::Violate(property) => {
+            Aim::Violate(id) => {
                 t!(
-                    "{property} still holds, and your actions so far won't break it. Undo or start over.",
-                    property
+                    "The property “{property}” still holds, and your actions so far won't break it. Undo or \
+                     start over.",
+                    property = property_name(player.world(), id)
                 )
             }
             Aim::Reach(name) => {
@@ -166,7 +168,10 @@ impl Notice {
         if let Some(verdict) = queries::missed_deadline(&player.timeline) {
             let label = verdict.property.label;
             let event = player.current_instant().events;
-            let missing = verdict.awaited.map_or_default(|line| line.plain_text(player.node_titles()));
+            let missing = match &verdict.awaited {
+                Some(line) => line.plain_text(player.node_titles()),
+                None => describe_missed_deadline(&verdict, player.node_titles()).unwrap_or_default(),
+            };
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
             let cause = describe(&verdict.causes);
@@ -231,8 +236,11 @@ impl Notice {
 
 /// Returns a sentence that names the violated property and explains the violation.
 pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> String {
-    let property = player.lab().property_in_sentence(property);
-    t!("{property} is violated: {how}", property, how = how.line.plain_text(player.node_titles()))
+    t!(
+        "The property “{property}” is violated: {how}",
+        property,
+        how = how.line.plain_text(player.node_titles())
+    )
 }
 
 /// Returns the challenge that the run started from, provided that the run still has a goal.

@@ -1,5 +1,6 @@
 //! The wording of screen reader announcements during a run.
 
+use super::notice::describe_violation;
 use crate::player::{Player, queries};
 use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
@@ -15,8 +16,7 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
         since.checked_sub(1).and_then(|last| story.get(last)).map_or(When::default(), |line| line.when);
     let violation = player.world().verdicts().into_iter().find_map(|verdict| {
         let violation = verdict.violation.filter(|violation| violation.when > from)?;
-        let how = violation.line.plain_text(names);
-        Some(t!("{property} is violated: {how}", property = verdict.property.label.text(), how))
+        Some(describe_violation(verdict.property.label.text(), &violation, player))
     });
     violation.or_else(|| {
         let new = || (since..end).filter_map(|i| story.get(i));

@@ -13,7 +13,6 @@ pub use netsplit_sim::Settings;
 use backend::Compiled;
 use netsplit_kit::lab::{About, Challenge, Faults, Scene, WrittenSettings};
 use netsplit_sim::{ByzantineFault, Factory, Input, Label, Param, SettingError, Sim, Verdict};
-use netsplit_text::t;
 use std::any::Any;
 use std::fmt;
 
@@ -95,12 +94,6 @@ impl Lab {
     /// Whether the lab has a [pace of its own](Backend::pace).
     pub fn runs_in_bursts(&self) -> bool {
         self.backend().pace().is_some()
-    }
-
-    /// Formats a property name for use in a sentence. A name that the reader has typed is quoted, because it can be a
-    /// sentence itself.
-    pub fn property_in_sentence(&self, name: &str) -> String {
-        if self.capabilities.is_editable { t!("“{rule}”", rule = name) } else { name.to_owned() }
     }
 
     /// Returns the faults under which the lab's properties are guaranteed, given the settings of `world`.

@@ -10,6 +10,7 @@
 mod describe;
 mod edits;
 mod input_kinds;
+mod lead_in;
 mod narrator;
 pub mod network_links;
 mod pace;

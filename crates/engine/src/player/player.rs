@@ -2,8 +2,8 @@
 
 use super::describe::describe_action;
 use super::narrator::{Narrator, OwnAction, StatusReport};
-use super::pace::{Cues, FRAME, Pace, StopReason, frames};
-use super::queries::{is_in_challenge_prologue, missed_deadline, nodes_on_stage};
+use super::pace::{Cues, Pace, StopReason};
+use super::queries::{is_in_challenge_prologue, nodes_on_stage};
 use super::steps::{self, StepSize};
 use super::tick::Tick;
 use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipOutcome, Stretch, Timeline};
@@ -17,8 +17,6 @@ use netsplit_sim::{
 };
 use std::rc::Rc;
 
-/// How much of a recording is played before its key moment, in seconds of playback.
-const LEAD_IN_SECONDS: f64 = 8.0;
 /// After this many waits for a module's process, the reader would notice that playback stands still.
 const NOTICEABLE_WAITS: u32 = 20;
 
@@ -443,8 +441,8 @@ impl Player {
     }
 
     /// Adds a recorded run as a new branch called `name`, and plays it. Playback starts shortly before the
-    /// scenario's instant, but not before `earliest`. The run is recorded up to that instant, so that
-    /// upcoming events appear on the scrubber.
+    /// scenario's instant or, if the run has a violation, before its first action, but not before `earliest`. The
+    /// run is recorded up to that instant, so that upcoming events appear on the scrubber.
     ///
     /// # Errors
     /// Fails if the scenario is invalid for its lab. The player is then left unchanged.
@@ -471,28 +469,6 @@ impl Player {
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));
         self.pace.set_playing(true);
         Ok(())
-    }
-
-    fn rewind_to_lead_in(&mut self, earliest: When) {
-        let here = self.current_instant();
-        // A missed deadline has no event of its own, and its causes lie several seconds earlier.
-        if missed_deadline(&self.timeline).is_some() {
-            self.timeline.branches.current_mut().violations.push(here);
-            return self.seek(earliest);
-        }
-        self.seek(self.lead_in(LEAD_IN_SECONDS, earliest));
-    }
-
-    /// Returns the instant from which playback takes about `seconds` to reach the playhead, but none before `earliest`.
-    pub fn lead_in(&self, seconds: f64, earliest: When) -> When {
-        // The lab's own pace skips the long gaps between bursts.
-        if self.lab().runs_in_bursts() {
-            return earliest;
-        }
-        let times: Vec<f64> =
-            frames(self.trace(), self.world(), earliest.at, self.current_instant().at).collect();
-        let opens = times.into_iter().nth_back((seconds / FRAME) as usize);
-        opens.map_or(earliest, |time| When::after_all_events_at(time as Micros))
     }
 
     fn has_cues(&self) -> bool {

@@ -1,8 +1,15 @@
 //! The sentences that explain a verdict, on the page and on the command line.
 
 use crate::lab::Lab;
-use netsplit_sim::{Cause, FormattedMs, PropertyStatus, Verdict};
+use netsplit_sim::{Cause, FormattedMs, PropertyStatus, Sim, Verdict};
 use netsplit_text::{t, tr};
+
+/// Returns the name to show for the property with this id. Many names read as a sentence, such as *No Lost Write*,
+/// so a sentence has to quote the name and call it a property.
+pub fn property_name<'a>(world: &dyn Sim, id: &'a str) -> &'a str {
+    let mut labels = world.verdicts().into_iter().map(|verdict| verdict.property.label);
+    labels.find(|label| label.id() == id).map_or(id, |label| label.text())
+}
 
 /// Whether a property has held so far, although the settings give it up.
 pub fn holds_without_guarantee(verdict: &Verdict) -> bool {

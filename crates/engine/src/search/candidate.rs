@@ -6,7 +6,7 @@ use crate::scenario::{Scenario, payload};
 use netsplit_sim::{
     FormattedMs, Input, Micros, PropertyKind, PropertyStatus, RunOutcome, Sim, TimedInput, Verdict, When,
 };
-use netsplit_text::{t, tr};
+use netsplit_text::{Label, t, tr};
 use std::rc::Rc;
 
 /// How many more calm periods a program's clients get to finish their commands.
@@ -100,10 +100,26 @@ pub struct Outcome {
 #[derive(Clone, Debug)]
 pub struct Broken {
     pub property: &'static str,
-    /// A one-sentence description of the violation.
+    /// The property's name for readers.
+    pub name: &'static str,
+    /// A one-sentence description of the violation, with the nodes' short names.
     pub text: String,
+    /// The same sentence, with the names on the stage.
+    pub stage_text: String,
     /// Whether a safety property was violated. If false, a liveness property missed its deadline.
     pub is_safety: bool,
+}
+
+impl Broken {
+    fn new(world: &dyn Sim, property: Label, is_safety: bool, text: impl Fn(&[String]) -> String) -> Self {
+        Broken {
+            property: property.id(),
+            name: property.text(),
+            text: text(world.short_titles()),
+            stage_text: text(&world.node_titles()),
+            is_safety,
+        }
+    }
 }
 
 impl SearchBase {
@@ -209,8 +225,7 @@ impl SearchBase {
             let verdicts = world.verdicts().into_iter();
             let violations = verdicts.filter_map(|verdict| Some((verdict.property, verdict.violation?)));
             let (property, newest) = violations.max_by_key(|(_, violation)| violation.when)?;
-            let text = newest.line.plain_text(world.short_titles());
-            return Some(Broken { property: property.label.id(), text, is_safety: true });
+            return Some(Broken::new(world, property.label, true, |names| newest.line.plain_text(names)));
         }
         if self.calm == 0 {
             return None;
@@ -220,7 +235,7 @@ impl SearchBase {
         let Verdict { property, awaited, .. } = world.verdicts().into_iter().find(overdue)?;
         // `calm` ends a microsecond after the deadline.
         let time = FormattedMs(self.calm - 1);
-        let text = match awaited.map(|line| line.plain_text(world.short_titles())) {
+        let text = |names: &[String]| match awaited.as_ref().map(|line| line.plain_text(names)) {
             Some(missing) => t!("It's still false {time} after the last fault. {missing}", time, missing)
                 .trim_end()
                 .to_owned(),
@@ -230,7 +245,7 @@ impl SearchBase {
                 about = tr(property.about)
             ),
         };
-        Some(Broken { property: property.label.id(), text, is_safety: false })
+        Some(Broken::new(world, property.label, false, text))
     }
 
     /// Recovers a trial from its [link](Self::link).

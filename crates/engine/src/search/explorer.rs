@@ -78,10 +78,15 @@ pub struct Attempt {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Failure {
     pub run: u64,
+    /// The property's id.
     pub property: String,
+    /// The property's name for readers.
+    pub name: String,
     pub is_safety: bool,
-    /// A one-sentence description of the violation.
+    /// A one-sentence description of the violation, with the nodes' short names.
     pub text: String,
+    /// The same sentence, with the names on the stage.
+    pub stage_text: String,
     /// The run, encoded as the payload of a link that shows the violation.
     pub link: String,
     /// The number of inputs applied between the search's starting point and the violation.
@@ -323,8 +328,10 @@ pub(super) fn failure(base: &SearchBase, run: u64, trial: &Candidate, outcome: &
     Some(Failure {
         run,
         property: broken.property.to_owned(),
+        name: broken.name.to_owned(),
         is_safety: broken.is_safety,
         text: broken.text.clone(),
+        stage_text: broken.stage_text.clone(),
         link: base.link(trial, outcome),
         inputs: outcome.applied.len() as u32,
         at: outcome.world.when().at,

@@ -2,7 +2,6 @@
 
 mod general;
 
-use crate::lab::Lab;
 use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When};
 use netsplit_text::t;
 
@@ -15,7 +14,7 @@ pub struct ViolationSummary {
 }
 
 impl ViolationSummary {
-    pub fn of(lab: &Lab, world: &dyn Sim) -> Option<Self> {
+    pub fn of(world: &dyn Sim) -> Option<Self> {
         // An error in a user's program is recorded as a violation, but it says nothing about the protocol.
         if world.halt_reason().is_some() {
             return None;
@@ -23,10 +22,9 @@ impl ViolationSummary {
         let all =
             world.verdicts().into_iter().filter_map(|verdict| Some((verdict.property, verdict.violation?)));
         let (property, violation) = all.max_by_key(|(_, violation)| violation.when)?;
-        let property = lab.property_in_sentence(property.label.text());
         Some(ViolationSummary {
             when: violation.when,
-            headline: t!("{property} was violated.", property),
+            headline: t!("The property “{property}” was violated.", property = property.label.text()),
             detail: violation.line.plain_text(&world.node_titles()),
         })
     }
@@ -42,9 +40,9 @@ impl ViolationSummary {
 }
 
 /// Returns the status of `world`. This can run a copy of the world, so don't call it for every event.
-pub fn status_of(lab: &Lab, world: &dyn Sim) -> Status {
+pub fn status_of(world: &dyn Sim) -> Status {
     let service = service_status(world);
-    match ViolationSummary::of(lab, world) {
+    match ViolationSummary::of(world) {
         Some(violation) => violation.in_place_of(&service),
         None => service,
     }

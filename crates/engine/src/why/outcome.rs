@@ -186,8 +186,7 @@ impl Subject {
     fn violation(player: &Player, verdict: &Verdict) -> Option<Self> {
         let label = verdict.property.label;
         let names = player.node_titles();
-        let title =
-            t!("Why is {property} violated?", property = player.lab().property_in_sentence(label.text()));
+        let title = t!("Why is the property “{property}” violated?", property = label.text());
         let Some(violation) = &verdict.violation else {
             let text = describe_missed_deadline(verdict, names)?;
             let subject = Subject::at_playhead(player, Outcome::MissedDeadline(label.id()), title, text);

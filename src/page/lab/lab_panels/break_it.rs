@@ -8,7 +8,7 @@ use crate::platform::saved_file;
 use netsplit_engine::controls::{Dialog, Msg};
 use netsplit_engine::player::Player;
 use netsplit_kit::lab::Comparison;
-use netsplit_sim::Param;
+use netsplit_sim::{Param, PropertyStatus};
 use netsplit_text::{t, tn, tr};
 use yew::prelude::*;
 
@@ -46,7 +46,10 @@ pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
     let is_usually_on = |rule: &Param| player.lab().default_of(rule, settings) != 0;
     let is_off = |rule: &&Param| player.world().setting(rule.key) == Some(0) && is_usually_on(rule);
     let is_any_off = folded.iter().any(is_off);
-    let is_unharmed = rules.iter().any(is_off) && player.world().violation_count() == 0;
+    let is_violated = || player.world().verdicts().iter().any(|it| it.standing == PropertyStatus::Violated);
+    // The replay of a counterexample has its violation still ahead.
+    let is_unharmed =
+        rules.iter().any(is_off) && player.current_branch().violations.is_empty() && !is_violated();
     html! {
         <section class="sect rules" aria-label={t!("Rules")}>
             <h3>{ t!("Switch off a rule and see what breaks") }</h3>

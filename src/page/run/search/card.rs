@@ -128,11 +128,11 @@ fn shrinking(found: &FoundFailure) -> Html {
         found.first.into(),
         "Violated: {property}. Shrinking the schedule: {left} of {n} action left, {tried} versions tried.",
         "Violated: {property}. Shrinking the schedule: {left} of {n} actions left, {tried} versions tried.",
-        property = &found.failure.property,
+        property = &found.failure.name,
         left = found.failure.inputs,
         tried = thousands(found.tried),
     );
-    html! { <><p class="num">{ words }</p><p class="hint">{ &found.failure.text }</p></> }
+    html! { <><p class="num">{ words }</p><p class="hint">{ &found.failure.stage_text }</p></> }
 }
 
 fn found(
@@ -148,7 +148,7 @@ fn found(
     let steps: Vec<Html> = finding.steps.iter().map(|(at, text)| panel::step_view(*at, text)).collect();
     html! {
         <>
-            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(lab, &finding.failure) }</p>
+            <p class="hunt-found"><span class="bad" aria-hidden="true">{ "✖ " }</span>{ describe::describe_failure(&finding.failure) }</p>
             if !steps.is_empty() { { panel::steps_view(steps) } }
             if !settings.is_empty() {
                 <p>{ t!("The search made this new run as small as it could. Your own run is kept as a branch.") }</p>

@@ -93,23 +93,23 @@ pub fn describe_setting_overrides(lab: &Lab, settings: &[(String, i64)]) -> Opti
     })
 }
 
-pub fn describe_failure(lab: &Lab, failure: &Failure) -> String {
-    let property = lab.property_in_sentence(&failure.property);
-    let what = &failure.text;
+pub fn describe_failure(failure: &Failure) -> String {
+    let property = &failure.name;
+    let what = &failure.stage_text;
     if failure.inputs == 0 {
-        return t!("{property} is violated in an undisturbed run: {what}", property, what);
+        return t!("The property “{property}” is violated in an undisturbed run: {what}", property, what);
     }
     tn!(
         failure.inputs.into(),
-        "{property} is violated after {n} action: {what}",
-        "{property} is violated after {n} actions: {what}",
+        "The property “{property}” is violated after {n} action: {what}",
+        "The property “{property}” is violated after {n} actions: {what}",
         property,
         what,
     )
 }
 
 pub fn failure_branch_name(failure: &Failure) -> String {
-    t!("{property} broken (actions: {inputs})", property = &failure.property, inputs = failure.inputs)
+    t!("“{property}” broken (actions: {inputs})", property = &failure.name, inputs = failure.inputs)
 }
 
 /// Describes how much work was done by a search that found no violation.
@@ -190,7 +190,7 @@ pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
             ))
         }
         SearchPhase::Found { failure: found, .. } => {
-            Some(t!("Found: {what}", what = describe_failure(search.searched_lab()?, &found.failure)))
+            Some(t!("Found: {what}", what = describe_failure(&found.failure)))
         }
         SearchPhase::NothingFound { late } => Some(describe_nothing_found(search, title, *late)),
         SearchPhase::Stopped => Some(describe_stopped(search)),
@@ -199,15 +199,14 @@ pub fn screen_reader_text(search: &SearchState, title: &str) -> Option<String> {
     }
 }
 
-/// Describes a failure's inputs, and makes its text call the nodes what the stage does.
-pub fn describe_failure_inputs(lab: &Lab, failure: &mut Failure) -> Vec<(Micros, String)> {
+/// Describes a failure's inputs, with the names that the stage has for nodes and commands.
+pub fn describe_failure_inputs(lab: &Lab, failure: &Failure) -> Vec<(Micros, String)> {
     let Ok(run) = payload::decode(&failure.link, lab.compression()) else { return Vec::new() };
     let Ok(world) = lab.build(&run.settings, run.seed) else { return Vec::new() };
     // Inputs from before the search's starting point aren't part of the schedule.
     let first = run.inputs.len().saturating_sub(failure.inputs as usize);
     let titles = world.node_titles();
     let names = NodeNames { short: world.node_names(), titles: &titles, given: &[], sites: world.sites() };
-    failure.text = names.with_titles(&failure.text);
     run.inputs[first..]
         .iter()
         .map(|timed| (timed.when.at, describe_with_values(lab, &*world, &timed.input, names)))
@@ -268,8 +267,9 @@ fn describe_with_values(lab: &Lab, world: &dyn Sim, input: &Input, names: NodeNa
             let values: Vec<String> =
                 command.args.iter().filter(|(key, _)| key != "to").map(in_words).collect();
             let node = names.titles.get(node.index()).map_or("?", String::as_str);
-            let values = if values.is_empty() { String::new() } else { format!("({})", values.join(", ")) };
-            let command_name = format!("{}{values}", command.name);
+            let values = if values.is_empty() { String::new() } else { format!(" ({})", values.join(", ")) };
+            let spec = world.commands().into_iter().find(|spec| spec.name == command.name);
+            let command_name = format!("{}{values}", spec.map_or(&*command.name, |spec| tr(spec.label)));
             match command.arg("to") {
                 Some(to) => t!(
                     "{node}: {command} to {to}",

@@ -247,11 +247,11 @@ impl SearchState {
                 self.finished[shard] = update.over;
                 self.conclude()
             }
-            (JobProgress::Shrunk { mut best, first, tried }, SearchPhase::Shrinking(found)) => {
+            (JobProgress::Shrunk { best, first, tried }, SearchPhase::Shrinking(found)) => {
                 if let Some(lab) = self.lab
                     && best.link != found.failure.link
                 {
-                    found.steps = describe::describe_failure_inputs(lab, &mut best);
+                    found.steps = describe::describe_failure_inputs(lab, &best);
                     found.failure = best;
                 }
                 found.first = first;
@@ -302,7 +302,7 @@ impl SearchState {
     /// failing schedule, regardless of the number or speed of the workers. A failure is therefore only final
     /// once no shard can find a lower-numbered one.
     fn conclude(&mut self) -> WorkerInstruction {
-        let Some(mut failure) = self.lowest_failure().cloned() else {
+        let Some(failure) = self.lowest_failure().cloned() else {
             if self.finished.contains(&false) {
                 return WorkerInstruction::Continue;
             }
@@ -318,7 +318,7 @@ impl SearchState {
         };
         let job = Job::Shrink { question, failure: failure.clone() };
         let first = failure.inputs;
-        let steps = describe::describe_failure_inputs(lab, &mut failure);
+        let steps = describe::describe_failure_inputs(lab, &failure);
         self.phase = SearchPhase::Shrinking(FoundFailure { failure, first, tried: 0, steps });
         WorkerInstruction::Shrink(Box::new(job))
     }

@@ -50,7 +50,7 @@ pub struct StatusReport {
 impl StatusReport {
     fn new(timeline: &Timeline, titles: &[String], service: Rc<Status>) -> Self {
         let world = timeline.world();
-        let violation = ViolationSummary::of(timeline.lab(), world);
+        let violation = ViolationSummary::of(world);
         StatusReport {
             status: violation
                 .as_ref()

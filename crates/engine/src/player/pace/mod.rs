@@ -4,6 +4,7 @@
 mod consequence;
 mod cues;
 mod hurry;
+mod replay;
 mod speed;
 mod stop_reason;
 mod wait;
@@ -62,6 +63,8 @@ pub struct Pace {
     /// See [`Pace::spare_seconds`].
     spare_seconds: f64,
     hurry: Hurry,
+    /// See [`Pace::hurry_replay_until`].
+    replay_end: Option<Micros>,
     /// The maximum number of events in the next tick.
     event_budget: u64,
     /// Whether the last tick ran out of budget before reaching its target time.
@@ -84,6 +87,7 @@ impl Pace {
             speed_limit: f64::INFINITY,
             spare_seconds: 0.0,
             hurry: Hurry::default(),
+            replay_end: None,
             event_budget: TICK_EVENTS,
             is_throttled: false,
             revision: 0,
@@ -194,11 +198,17 @@ impl Pace {
     pub(super) fn after_action(&mut self, timeline: &Timeline, input: &Input) {
         self.spare_seconds = (self.spare_seconds + SPARE_SECONDS_MAX).min(SPARE_SECONDS_MAX);
         self.hurry.expect_consequence(timeline, input);
+        self.replay_end = None;
     }
 
     /// Treats the run's own fault at the time `at` (µs) like one of the reader's, and hurries on to its consequence.
     pub fn expect_fault_at(&mut self, at: Micros) {
         self.hurry.expect_fault_at(at);
+    }
+
+    /// Hurries from each of a counterexample's actions to the next, up to the time `end` (µs).
+    pub(super) fn hurry_replay_until(&mut self, end: Micros) {
+        self.replay_end = Some(end);
     }
 
     /// Drops all plans, because the playhead has jumped.
@@ -207,6 +217,7 @@ impl Pace {
         self.speed_limit = f64::INFINITY;
         self.spare_seconds = 0.0;
         self.hurry = Hurry::default();
+        self.replay_end = None;
     }
 
     /// Returns a counter that increases whenever a setting that the page shows changes.
@@ -244,7 +255,8 @@ impl Pace {
         self.cues.measure_tempo(timeline);
         let usual = self.cues.speed_at(timeline, timeline.playhead.time_us());
         self.hurry.plan(timeline, self.follows_reader);
-        self.hurry.speed(timeline, usual)
+        let usual = self.hurry.speed(timeline, usual);
+        self.replay_end.map_or(usual, |end| replay::speed(timeline, end, usual))
     }
 
     /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.

@@ -26,7 +26,8 @@ pub use pseudocode::{
 };
 pub use share::{address, branch_comparison_scenarios, settings, to_scenario};
 pub use so_far::{
-    actions_so_far, input_count_before, is_at_violation, latest_story_line, missed_deadline, work_limit,
+    actions_so_far, input_count_before, is_at_violation, latest_story_line, missed_deadline, overdue_verdict,
+    work_limit,
 };
 pub(super) use so_far::{first_line_with_milestone, lines_with_milestone, violation_instant};
 pub use stats::{RunStats, run_stats};

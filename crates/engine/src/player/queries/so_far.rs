@@ -2,7 +2,7 @@
 
 use crate::player::input_kinds::is_work;
 use crate::player::timeline::Timeline;
-use netsplit_sim::{PropertyStatus, StoryRecord, TimedInput, Trace, Verdict, When};
+use netsplit_sim::{PropertyStatus, Sim, StoryRecord, TimedInput, Trace, Verdict, When};
 
 pub fn latest_story_line(timeline: &Timeline) -> Option<&StoryRecord> {
     timeline.trace().story_lines(0..timeline.story_line_count_at_playhead()).next_back().map(|(_, line)| line)
@@ -52,13 +52,20 @@ pub fn violation_instant(timeline: &Timeline, name: &str) -> Option<When> {
     verdict.violation.map(|violation| violation.when)
 }
 
-/// If the lab is explained by events, returns a liveness property that is overdue at the instant shown, if
-/// any. Returns `None` if a safety property has been violated.
-pub fn missed_deadline(timeline: &Timeline) -> Option<Verdict> {
-    if !timeline.lab().capabilities.is_explained_by_events || timeline.world().violation_count() > 0 {
+/// Returns a liveness property that is overdue, unless a safety property has been violated.
+pub fn overdue_verdict(world: &dyn Sim) -> Option<Verdict> {
+    if world.violation_count() > 0 {
         return None;
     }
-    timeline.world().verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
+    world.verdicts().into_iter().find(|verdict| verdict.standing == PropertyStatus::Violated)
+}
+
+/// Returns the overdue property that the reader has to be told about. That is the case where a counterexample
+/// stops, and anywhere in a lab that is explained by events.
+pub fn missed_deadline(timeline: &Timeline) -> Option<Verdict> {
+    let is_stop = timeline.current_branch().violations.contains(&timeline.current_instant());
+    let is_news = is_stop || timeline.lab().capabilities.is_explained_by_events;
+    is_news.then(|| overdue_verdict(timeline.world()))?
 }
 
 /// Returns whether the playhead is exactly at a violation, or a program has missed a deadline.
