@@ -69,3 +69,11 @@ if (THOROUGH)
     await node(page, "n3").click();
     await progress(page, "solved");
   });
+
+pageTest("a task names the limit that an action breaks, and can be tried again", { route: null }, async ({ page, url }) => {
+  await predict(page, url, LESSON.replace("solution", "allow kill\nsolution"));
+  await split(page, { n1: "A", n2: "B", n3: "B" });
+  await page.getByText("This run splits the network, which the task doesn't allow.").waitFor();
+  await button(page, "Try again").click();
+  await progress(page, "waiting");
+});

@@ -1,8 +1,9 @@
 //! Tests that every challenge can be solved exactly at par, and that no step of a solution can be left out.
 
 use netsplit_catalogue::{file, link, resolve, route};
+use netsplit_engine::controls::Msg;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, StopReason, queries};
+use netsplit_engine::player::{Player, Side, StopReason, queries};
 use netsplit_engine::scenario::{Goal, Scenario, preset};
 use netsplit_engine::search::{Failure, SearchQuestion, Shrinker};
 use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
@@ -147,6 +148,24 @@ fn the_action_count_follows_undo_seeking_and_branches() {
     player.switch_branch(0);
     player.seek_time(600 * MS);
     assert_eq!(actions(&player), 1);
+}
+
+#[test]
+fn a_broken_limit_is_named_immediately_and_the_goal_counts_again_after_undo() {
+    let scenario = preset::from_challenge(lab("kubernetes"), "make-it-matter").expect("the challenge exists");
+    let mut playback = resolve::playback(&scenario).expect("a challenge can be opened");
+    let mut after = |msg: Msg| {
+        playback.handle_msg(Side::Left, msg);
+        playback.refresh_after_change();
+        playback.notice.as_ref().map_or_default(|notice| notice.text().to_owned())
+    };
+    let refusal = "This run interferes with Service, which the task doesn't allow. Undo or start over.";
+    after(Msg::SeekTime(500 * MS));
+    assert_eq!(after(Msg::Act(Input::Crash(NodeId(1)))), refusal);
+    assert_eq!(after(Msg::SeekTime(3_000 * MS)), refusal);
+    after(Msg::Undo);
+    after(Msg::Act(Input::Crash(NodeId(5))));
+    assert_eq!(after(Msg::SeekTime(3_000 * MS)), "Done in 1 action (par 1).");
 }
 
 #[test]

@@ -161,6 +161,11 @@ macro_rules! common_tests {
             quick every_listed_par_is_the_length_of_the_solution,
             quick each_solution_reaches_the_goal_and_needs_all_its_actions,
         }
+        tests_from! { winners, $id:
+            quick every_challenge_has_limits_that_fit_its_run,
+            shipping only_the_recorded_actions_win_a_challenge,
+            shipping only_the_recorded_actions_win_a_task,
+        }
         tests_from! { lessons, $id:
             quick every_lesson_matches_its_golden_transcript,
             quick every_lesson_is_in_the_table_of_contents,

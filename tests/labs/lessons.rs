@@ -15,7 +15,7 @@ use std::rc::Rc;
 /// The duration of one animation frame, in seconds.
 const FRAME: f64 = 1.0 / 60.0;
 
-fn lessons_of(lab: &'static Lab) -> impl Iterator<Item = &'static str> {
+pub fn lessons_of(lab: &'static Lab) -> impl Iterator<Item = &'static str> {
     lessons::ids().filter(move |id| lessons::find(id).expect("it was compiled").lab == lab.about.id)
 }
 

@@ -54,6 +54,7 @@ mod verdicts;
 mod vocabulary;
 mod waiting;
 mod watching;
+mod winners;
 
 /// A module for each lab, with the tests from `every.rs`.
 mod folders {

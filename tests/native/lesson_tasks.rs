@@ -134,3 +134,43 @@ fn the_solution_never_lands_on_the_lessons_own_branch() {
     guide.press(&mut player);
     assert_eq!((guide.state(), player.timeline.playhead.digest()), (&State::Over, digest));
 }
+
+/// Returns what the task says after `actions`, if it has the line `limit`.
+fn with_limit(limit: &str, actions: &[&str]) -> String {
+    let (mut guide, mut player) = at_task_of(&LESSON.replacen("solution", &format!("{limit}\nsolution"), 1));
+    let all: Vec<_> = actions.iter().map(|action| attempt(action, &mut guide, &mut player)).collect();
+    match all.last() {
+        Some(Some(TaskProgress::Forbidden(limit))) => limit.describe(player.node_titles()),
+        Some(Some(TaskProgress::Solved)) => "solved".to_owned(),
+        other => format!("{other:?}"),
+    }
+}
+
+#[test]
+fn a_goal_counts_only_within_the_limits_and_the_task_says_which_was_broken() {
+    let two_crashes = ["kill {follower}", "kill {follower}"];
+    assert_eq!(with_limit("allow kill", &two_crashes), "solved");
+    assert!(with_limit("allow kill", &["cut n1 | n2 | n3"]).contains("splits the network"));
+    assert!(with_limit("victims 1", &two_crashes).contains("more than 1 node,"));
+    assert_eq!(with_limit("spare {leader}", &two_crashes), "solved");
+    assert!(with_limit("spare {leader}", &["kill {follower}", "kill {leader}"]).contains("interferes with"));
+    assert!(with_limit("spare {leader}", &["cut {leader} | {others}"]).contains("interferes with"));
+    assert_eq!(with_limit("spare {leader}", &["cut {follower} | {others}", "kill {follower 2}"]), "solved");
+}
+
+#[test]
+fn check_rejects_an_unknown_kind_of_action_and_a_solution_that_breaks_a_limit() {
+    for (limit, complaint) in
+        [("allow crash", "neither a kind of action"), ("allow split", "within the limits")]
+    {
+        let text = LESSON.replacen("solution", &format!("{limit}\nsolution"), 1);
+        let found = check::findings(&text, static_figure::texts);
+        assert!(found.iter().any(|finding| finding.why.contains(complaint)), "{limit}: {found:?}");
+    }
+}
+
+#[test]
+fn killing_the_clients_does_not_stop_the_cluster() {
+    let (mut guide, mut player) = at_task_of(&LESSON.replace("servers=3", "servers=3 clients=1"));
+    assert_eq!(attempt("kill {client}", &mut guide, &mut player), Some(TaskProgress::Missed));
+}

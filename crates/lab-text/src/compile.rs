@@ -2,7 +2,7 @@
 //! `netsplit_kit::lab` as `kit`. Settings and actions stay text, because only the lab itself can read them.
 
 use crate::lab::Incident;
-use crate::runs::{Aim, Comparison};
+use crate::runs::{Aim, Comparison, Limits};
 use crate::{Action, Challenge, INCIDENT_ORDER, LabText, Problem, Product, Run, Scene, Setting, Text};
 use std::collections::BTreeMap;
 use std::fmt::Display;
@@ -98,14 +98,22 @@ fn scene(Scene { run, opens, until }: &Scene) -> String {
     )
 }
 
-fn challenge(Challenge { run, solution }: &Challenge) -> String {
+fn challenge(Challenge { run, limits, solution }: &Challenge) -> String {
     format!(
-        "kit::Challenge {{ {}, caption: {}, aim: {}, par: {}, solution: {} }}",
+        "kit::Challenge {{ {}, caption: {}, aim: {}, limits: {}, par: {}, solution: {} }}",
         run_fields(run),
         text(&run.about),
         aim(&run.aim),
+        written_limits(limits),
         solution.len(),
         script(solution, run),
+    )
+}
+
+fn written_limits(Limits { allowed, adjustable, spared, victims }: &Limits) -> String {
+    format!(
+        "kit::WrittenLimits {{ allowed: {allowed:?}, adjustable: {adjustable:?}, spared: {spared:?}, \
+         victims: {victims:?} }}"
     )
 }
 

@@ -91,7 +91,30 @@ pub struct Scene {
 #[derive(Debug)]
 pub struct Challenge {
     pub run: Run,
+    pub limits: Limits,
     pub solution: Vec<Action>,
+}
+
+/// What the reader is allowed to do in a challenge. The lists stay text, because only the lab knows their words.
+#[derive(Debug)]
+pub struct Limits {
+    pub allowed: String,
+    pub adjustable: String,
+    pub spared: String,
+    pub victims: Option<u16>,
+}
+
+impl Limits {
+    fn read(section: &Section) -> Result<Self, Problem> {
+        let list = |key| section.field(key).map_or_default(|text| text.value.clone());
+        let count = |text: &Text| text.value.parse().map_err(|_| text.problem("write a number of nodes"));
+        Ok(Limits {
+            allowed: list("allow"),
+            adjustable: list("adjust"),
+            spared: list("spare"),
+            victims: section.field("victims").map(count).transpose()?,
+        })
+    }
 }
 
 #[derive(Debug)]
@@ -141,7 +164,9 @@ pub(crate) fn challenges(document: &Document) -> Result<Vec<Challenge>, Problem>
     let mut challenges = Vec::new();
     let mut sections = document.entries();
     while let Some(section) = sections.next() {
-        section.allow_keys(&["id", "settings", "seed", "reaches", "violates"])?;
+        section.allow_keys(&[
+            "id", "settings", "seed", "reaches", "violates", "allow", "adjust", "spare", "victims",
+        ])?;
         let solution = sections.next().filter(|next| next.heading.value == "Solution");
         let solution = solution.ok_or_else(|| section.heading.problem("add a `### Solution` below this"))?;
         solution.allow_keys(&[])?;
@@ -149,6 +174,7 @@ pub(crate) fn challenges(document: &Document) -> Result<Vec<Challenge>, Problem>
         let (given, setup) = script::read_with_given(&section.script, &mut clock)?;
         challenges.push(Challenge {
             run: Run::read(section, given, setup)?,
+            limits: Limits::read(section)?,
             solution: script::read(&solution.script, &mut clock)?,
         });
     }

@@ -10,7 +10,7 @@ use netsplit_text::msg;
 /// The keywords that can start a line, as listed in error messages.
 const WORDS: &str = msg!(
     "say, given, begin, do, wait, ask, task, show, hide, focus, ring, detail, pace, note, call, name, answer, right, \
-     wrong, goal, solution or `-`"
+     wrong, goal, allow, spare, victims, solution or `-`"
 );
 
 /// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
@@ -35,7 +35,9 @@ pub fn read(block: &str, first: u32, moves: &mut Vec<Move>, problems: &mut Vec<P
         let rest = rest.trim();
         let result = match word {
             "-" | "answer" | "right" | "wrong" => add_answer(&mut moves[block_start..], word, rest, text),
-            "goal" | "solution" => task::add_line(&mut moves[block_start..], word, rest, text),
+            "goal" | "allow" | "spare" | "victims" | "solution" => {
+                task::add_line(&mut moves[block_start..], word, rest, text)
+            }
             _ => action(text).map(|what| moves.push(Move { place, what })),
         };
         problems.extend(result.err().map(|wrong| Problem { place, wrong }));
@@ -207,11 +209,16 @@ fn focus(text: &str) -> Option<Action> {
     if text == "nothing" {
         return Some(Action::Focus(Vec::new()));
     }
+    roles(text).map(Action::Focus)
+}
+
+/// Parses a list of roles.
+pub fn roles(text: &str) -> Option<Vec<Role>> {
     let role = |part| match part {
         Part::Nodes(role) => Some(role),
         Part::Page(_) => None,
     };
-    parts(text)?.into_iter().map(role).collect::<Option<Vec<Role>>>().map(Action::Focus)
+    parts(text)?.into_iter().map(role).collect()
 }
 
 fn pace(text: &str) -> Option<Action> {

@@ -143,7 +143,7 @@ pub enum Action {
     Task(Task),
 }
 
-/// Something that the reader does to the run. Any actions that reach the goal count.
+/// Something that the reader does to the run. Any actions that reach a goal within the limits count.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Task {
     pub text: Vec<Inline>,
@@ -151,6 +151,12 @@ pub struct Task {
     pub goals: Vec<Goal>,
     /// How long the last action can take to reach a goal, in µs of simulated time.
     pub within: u64,
+    /// The names of the kinds of action that the reader can take. If there are none, any kind is allowed.
+    pub allowed: String,
+    /// The nodes that no fault is allowed to strike.
+    pub spared: Vec<Role>,
+    /// The most nodes that the reader can act on.
+    pub victims: Option<u16>,
     /// The inputs that *Show me* applies, all at the same instant.
     pub solution: Vec<Phrase>,
 }

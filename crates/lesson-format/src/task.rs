@@ -1,6 +1,6 @@
 //! Parses the lines below `task`.
 
-use crate::directive::phrase;
+use crate::directive::{phrase, roles};
 use crate::{Action, Goal, Move, Problem, ProblemKind, Step, time};
 use netsplit_text::msg;
 
@@ -10,7 +10,7 @@ const WITHIN_MAX: u64 = 60_000_000;
 pub const GOAL_FORM: &str =
     msg!("`goal status blocked within 1 s` or `goal leader elected within 5 s`, with at most 60 s");
 
-/// Adds a `goal` or `solution` line to the task before it.
+/// Adds a goal, a limit or a solution to the task before it.
 pub fn add_line(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Result<(), ProblemKind> {
     let Some(Move { what: Action::Task(task), .. }) = moves.last_mut() else {
         return Err(ProblemKind::OutsideTask(line.to_owned()));
@@ -21,6 +21,19 @@ pub fn add_line(moves: &mut [Move], word: &str, rest: &str, line: &str) -> Resul
             let (goal, within) = goal(rest).ok_or_else(|| form(GOAL_FORM))?;
             task.goals.push(goal);
             task.within = task.within.max(within);
+            Ok(())
+        }
+        ("allow", "") => Err(form(msg!("`allow` and kinds of action: `allow kill split`"))),
+        ("allow", _) => {
+            task.allowed += &format!(" {rest}");
+            Ok(())
+        }
+        ("spare", _) => {
+            task.spared.extend(roles(rest).ok_or_else(|| form("`spare {leader}`, `spare {all clients}`"))?);
+            Ok(())
+        }
+        ("victims", _) => {
+            task.victims = Some(rest.parse().map_err(|_| form("`victims 1`"))?);
             Ok(())
         }
         (_, "") => Err(form(msg!("`solution` and an action: `solution kill {leader}`"))),

@@ -161,9 +161,9 @@ impl Guide {
     /// Checks that the solution of the current task reaches the goal, and that doing nothing doesn't.
     fn flaw_of_task(&self, player: &Player) -> Option<&'static str> {
         match self.task_progress()? {
-            TaskProgress::Failed => {
-                Some("the solution doesn't reach the goal in time; change one of them, or allow more time")
-            }
+            TaskProgress::Failed => Some(
+                "the solution doesn't reach the goal in time and within the limits; change it, or allow more",
+            ),
             TaskProgress::Waiting => (self.is_at_goal(player) || self.will_reach_goal(player))
                 .then_some("the run reaches this goal even if the reader does nothing; choose another goal"),
             _ => None,

@@ -439,7 +439,7 @@ impl Guide {
     }
 
     /// Clones the guide and the player, so that the next moves can be tried without affecting the originals.
-    pub(super) fn trial(&self, player: &Player) -> (Guide, Player) {
+    pub fn trial(&self, player: &Player) -> (Guide, Player) {
         let mut guide = self.clone();
         let mut trial = player.clone_with_current_branch_only();
         guide.is_on_page = false;

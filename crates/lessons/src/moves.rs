@@ -8,6 +8,7 @@ use netsplit_engine::lab::RejectedInput;
 use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
 use netsplit_engine::scenario::given_names::parse_inputs;
 use netsplit_engine::scenario::text::TextError;
+use netsplit_engine::scenario::{LimitError, Limits};
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role};
 use netsplit_sim::{GivenLine, Input, NodeId, SettingError, When};
@@ -29,6 +30,8 @@ pub enum ActionError {
     /// The settings for a new run are invalid.
     #[error(transparent)]
     Setting(#[from] SettingError),
+    #[error(transparent)]
+    Limit(#[from] LimitError),
 }
 
 impl Guide {
@@ -58,8 +61,10 @@ impl Guide {
                 }
             }
             Action::Task(task) => {
+                let spared = self.all_nodes(&task.spared, player)?;
+                let limits = Limits::new(player.world(), &task.allowed, spared.into(), task.victims)?;
                 self.current.said.push(Said::Paragraph(self.line(&task.text, player)));
-                self.set_task(player);
+                self.set_task(limits, player);
                 return Ok(Some(State::Tasked));
             }
             Action::Wait(time) => {

@@ -8,10 +8,12 @@ use super::moves::{ActionError, aim};
 use super::pacing::TRIAL_EVENTS_MIN;
 use super::said::{Said, Speech};
 use netsplit_engine::player::{Player, SpeedMode, WaitCondition, is_slice_over, queries};
+use netsplit_engine::scenario::{BrokenLimit, Limits};
 use netsplit_engine::status::service_status_without_remedy;
 use netsplit_lesson_format::{Action, Goal, Task};
-use netsplit_sim::{TimedInput, When};
+use netsplit_sim::{Status, TimedInput, When};
 use netsplit_text::t;
+use std::rc::Rc;
 
 /// How often the goal is checked when time is skipped. A state that comes and goes between two checks is missed.
 const CHECKS_PER_SOLUTION: u64 = 20;
@@ -25,6 +27,8 @@ pub enum TaskProgress {
     Trying,
     /// The reader's actions won't reach the goal in time.
     Missed,
+    /// One of the reader's actions has broken a limit, so the goal doesn't count.
+    Forbidden(BrokenLimit),
     /// The lesson is playing its own solution.
     Showing,
     /// The reader has reached the goal.
@@ -42,6 +46,9 @@ pub(super) struct Attempt {
     /// The place of the instruction among the step's blocks of text.
     instruction: usize,
     fork: Fork,
+    limits: Limits,
+    /// Whether the service had users when the task was set.
+    had_users: bool,
     /// The actions before the task. A reader who rewinds can branch off ahead of some of them.
     actions_before: Vec<TimedInput>,
     /// How many lines of the story came before the task.
@@ -59,19 +66,28 @@ struct Fork {
 }
 
 impl Attempt {
-    /// Returns the instants of the actions that have been taken in the task, up to the playhead.
-    fn actions(&self, player: &Player) -> Vec<When> {
+    /// Returns the actions that have been taken in the task, up to the playhead.
+    fn actions<'a>(&self, player: &'a Player) -> Vec<&'a TimedInput> {
         let mut before = self.actions_before.iter();
-        let own =
-            queries::actions_so_far(&player.timeline).skip_while(|action| before.next() == Some(action));
-        own.map(|action| action.when).collect()
+        queries::actions_so_far(&player.timeline).skip_while(|action| before.next() == Some(action)).collect()
+    }
+
+    fn broken_limit(&self, player: &Player) -> Option<BrokenLimit> {
+        let inputs = self.actions(player).into_iter().map(|action| &action.input);
+        self.limits.first_broken(player.lab(), player.node_names().len(), inputs)
     }
 
     /// Returns the index of the first line of the story that can meet a goal.
     fn first_line(&self, player: &Player) -> usize {
-        let first = self.actions(player).first().map(|when| player.trace().story_index_after(*when));
+        let first = self.actions(player).first().map(|first| player.trace().story_index_after(first.when));
         self.lines_before.min(first.unwrap_or(usize::MAX))
     }
+}
+
+/// The report is cached, which matters because this is asked for every frame.
+fn service(player: &Player) -> Rc<Status> {
+    let fresh = || Rc::new(service_status_without_remedy(player.world()));
+    player.status_report().map_or_else(fresh, |report| report.service.clone())
 }
 
 impl Guide {
@@ -101,7 +117,7 @@ impl Guide {
     }
 
     /// Sets the task whose instruction has just been said. The run waits for the reader's first action.
-    pub(super) fn set_task(&mut self, player: &mut Player) {
+    pub(super) fn set_task(&mut self, limits: Limits, player: &mut Player) {
         self.current.attempt = Some(Attempt {
             progress: TaskProgress::Waiting,
             instruction: self.said().len() - 1,
@@ -110,6 +126,8 @@ impl Guide {
                 at: player.current_instant(),
                 pace: player.pace.mode(),
             },
+            limits,
+            had_users: !service(player).lacks_users,
             actions_before: queries::actions_so_far(&player.timeline).cloned().collect(),
             lines_before: player.timeline.story_line_count_at_playhead(),
             actions_seen: 0,
@@ -132,9 +150,11 @@ impl Guide {
 
     /// Takes back everything that the reader has done in the open task.
     pub fn restart_task(&mut self, player: &mut Player) {
-        if *self.state() == State::Tasked {
+        if *self.state() == State::Tasked
+            && let Some(Attempt { limits, .. }) = self.current.attempt.clone()
+        {
             self.leave_task(player);
-            self.set_task(player);
+            self.set_task(limits, player);
             player.pace.set_playing(false);
         }
     }
@@ -142,13 +162,12 @@ impl Guide {
     /// Whether the run is at one of the task's goals, whoever brought it there.
     pub(super) fn is_at_goal(&self, player: &Player) -> bool {
         let (Some(task), Some(attempt)) = (self.task(), &self.current.attempt) else { return false };
-        // The report is cached, which matters because this is asked for every frame.
-        let state = || match player.status_report() {
-            Some(report) => report.service.state,
-            None => service_status_without_remedy(player.world()).state,
-        };
         task.goals.iter().any(|goal| match goal {
-            Goal::Status(name) => state().as_str() == name,
+            Goal::Status(name) => {
+                let status = service(player);
+                // A service hasn't failed just because its users are gone.
+                status.state.as_str() == name && !(status.lacks_users && attempt.had_users)
+            }
             Goal::Event(name) => {
                 let wait = WaitCondition {
                     aim: Some(aim(name, player)),
@@ -181,7 +200,8 @@ impl Guide {
         let is_at_goal = self.is_at_goal(player);
         let within = self.task().map_or(0, |task| task.within);
         let Some(attempt) = &mut self.current.attempt else { return };
-        let actions = attempt.actions(player);
+        let actions: Vec<When> = attempt.actions(player).iter().map(|action| action.when).collect();
+        let broken = attempt.broken_limit(player);
         let before = attempt.progress;
         let seen = std::mem::replace(&mut attempt.actions_seen, actions.len());
         let has_acted = actions.len() != seen;
@@ -196,9 +216,11 @@ impl Guide {
         let is_late = actions.last().is_some_and(|last| player.current_instant().at >= last.at + within);
         let progress = match before {
             _ if actions.is_empty() => TaskProgress::Waiting,
+            TaskProgress::Showing if broken.is_some() => return self.give_up_task(player),
             TaskProgress::Showing if is_at_goal => TaskProgress::Shown,
             TaskProgress::Showing if is_late => return self.give_up_task(player),
             TaskProgress::Showing => TaskProgress::Showing,
+            _ if let Some(limit) = broken => TaskProgress::Forbidden(limit),
             _ if is_at_goal => TaskProgress::Solved,
             _ if is_late => TaskProgress::Missed,
             _ if !has_acted => before,
@@ -208,7 +230,9 @@ impl Guide {
 
         if has_acted || progress != before {
             // The way to the goal has the lesson's pace, and any other way has the lab's.
-            player.pace.set_follows_reader(progress == TaskProgress::Missed);
+            player
+                .pace
+                .set_follows_reader(matches!(progress, TaskProgress::Missed | TaskProgress::Forbidden(_)));
             player.pace.set_haste(1.0);
             self.current.paced = None;
         }

@@ -119,7 +119,7 @@ fn step(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
             <div class="earlier">{ for earlier.map(|words| text_block_view(words, glossary)) }</div>
             { heading }
             { for before.iter().chain(first).filter_map(text) }
-            { task::progress_view(guide) }
+            { task::progress_view(guide, lesson.player) }
             { question }
             { feedback(lesson) }
             { for after.iter().filter_map(text) }
@@ -337,7 +337,10 @@ fn buttons(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     };
     let onclick = dispatch.reform(|_: MouseEvent| Msg::Lesson(LessonAction::Continue));
     let finished = *lesson.guide.state() == State::Over && lesson.guide.next_section().is_none();
-    let back = if matches!(lesson.guide.task_progress(), Some(TaskProgress::Trying | TaskProgress::Missed)) {
+    let back = if matches!(
+        lesson.guide.task_progress(),
+        Some(TaskProgress::Trying | TaskProgress::Missed | TaskProgress::Forbidden(_))
+    ) {
         button(t!("Try again"), "", LessonAction::RestartTask, false)
     } else {
         let is_at_start = lesson.guide.step() == 0 && lesson.guide.summary().is_empty();

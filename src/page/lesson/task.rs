@@ -14,7 +14,7 @@ pub fn open_task_view(guide: &Guide, player: &Player, glossary: Glossary) -> Htm
     html! {
         <>
             { prediction(guide, player) }
-            <div class="task" role="group" aria-label={t!("Your task")}>{ instruction }{ progress_view(guide) }</div>
+            <div class="task" role="group" aria-label={t!("Your task")}>{ instruction }{ progress_view(guide, player) }</div>
         </>
     }
 }
@@ -36,13 +36,14 @@ fn prediction(guide: &Guide, player: &Player) -> Option<Html> {
     })
 }
 
-pub fn progress_view(guide: &Guide) -> Option<Html> {
+pub fn progress_view(guide: &Guide, player: &Player) -> Option<Html> {
     let (name, words) = match guide.task_progress()? {
         TaskProgress::Waiting => ("waiting", t!("Select a node, or use the buttons.")),
         TaskProgress::Trying => ("trying", t!("Watch what happens.")),
         TaskProgress::Missed => {
             ("missed", t!("That alone won't do it. The status above the picture shows where things stand."))
         }
+        TaskProgress::Forbidden(limit) => ("missed", &*limit.describe(player.node_titles())),
         TaskProgress::Showing => ("showing", t!("Here is one way to do it.")),
         TaskProgress::Solved => ("solved", t!("You did it.")),
         TaskProgress::Shown | TaskProgress::Failed => return None,

@@ -104,7 +104,7 @@ fn check_scene(lab: &'static Lab, run: &Run) -> Result<(), Problem> {
     check_point(lab, run, &run.aim)
 }
 
-fn check_challenge(lab: &'static Lab, Challenge { run, solution }: &Challenge) -> Result<(), Problem> {
+fn check_challenge(lab: &'static Lab, Challenge { run, solution, .. }: &Challenge) -> Result<(), Problem> {
     inputs(lab, run, solution)?;
     match &run.aim {
         Aim::Reach(name) => check_name("milestone", &name.value, lab.milestones(), name),

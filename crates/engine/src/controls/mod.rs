@@ -51,7 +51,7 @@ pub use screen_reader::{describe_current_moment, describe_events_since, describe
 
 use crate::lab::{Lab, SearchMethod};
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries};
-use crate::scenario::{Scenario, ScenarioError};
+use crate::scenario::{BrokenLimit, Scenario, ScenarioError};
 use announcements::{Announcer, on_side};
 use netsplit_sim::{Micros, SortedSet, When};
 use netsplit_text::{t, tr};
@@ -83,11 +83,11 @@ pub enum AdvanceOutcome {
 }
 
 /// If the goal was reached, the instant at which that happened and the number of actions taken. The flag is
-/// set if the goal was missed.
-type GoalStatus = (Option<(When, usize)>, bool);
+/// set if the goal was missed, and is followed by the limit that was broken.
+type GoalStatus = (Option<(When, usize)>, bool, Option<BrokenLimit>);
 
 fn goal_status(player: &Player) -> GoalStatus {
-    queries::goal_progress(&player.timeline).map_or((None, false), |now| (now.reached, now.missed))
+    queries::goal_progress(&player.timeline).map_or_default(|now| (now.reached, now.missed, now.broken))
 }
 
 /// A single run stands for both sides.

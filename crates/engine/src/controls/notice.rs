@@ -245,9 +245,7 @@ pub fn describe_violation(property: &str, how: &Violation, player: &Player) -> S
 
 /// Returns the challenge that the run started from, provided that the run still has a goal.
 pub fn current_challenge(player: &Player) -> Option<&'static Challenge> {
-    let setup = &player.current_branch().setup;
-    setup.goal.as_ref()?;
-    setup.lab.challenge(setup.scene?)
+    player.current_branch().setup.challenge()
 }
 
 /// Returns the id of the challenge that follows the current one.

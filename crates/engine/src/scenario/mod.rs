@@ -4,6 +4,7 @@ mod dry_run;
 pub mod file;
 pub mod given_names;
 mod goal;
+mod limits;
 mod nearest;
 mod origin;
 pub mod pair;
@@ -22,6 +23,7 @@ pub mod verdict;
 
 pub use dry_run::DryRun;
 pub use goal::{CAPTION_MAX, Goal};
+pub use limits::{ActionKind, BrokenLimit, LimitError, Limits};
 pub use origin::Origin;
 pub use role_binding::RoleBinding;
 pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached, is_next_step_by_hand};

@@ -4,10 +4,10 @@
 use netsplit_catalogue::{link, resolve};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::payload::LinkError;
-use netsplit_engine::scenario::{Scenario, ScenarioError};
-use netsplit_kit::lab::{Aim, GOAL_TIMEOUT};
+use netsplit_engine::scenario::{Limits, Scenario, ScenarioError};
+use netsplit_kit::lab::{Aim, Challenge, GOAL_TIMEOUT};
 use netsplit_sim::{Input, MS, Micros, Sim, TimedInput, Trace, When};
-use netsplit_text::{t, thousands, tr};
+use netsplit_text::{t, thousands};
 
 /// The maximum number of events in one replay.
 pub const EVENTS_MAX: u64 = 30_000;
@@ -29,9 +29,9 @@ pub enum RunError {
     /// The run has another lab, other settings, another seed or other opening moves.
     #[error("{}", t!("This run doesn't start from the task's own lab, settings and seed. Start again from the task."))]
     OtherStart,
-    /// The run changes the setting with this label.
-    #[error("{}", t!("This run changes the setting “{setting}”, which the task doesn't allow.", setting = tr(.0)))]
-    Setting(&'static str),
+    /// The run breaks one of the challenge's limits. Holds the sentence that says which.
+    #[error("{0}")]
+    Limit(String),
     /// The replay was stopped.
     #[error("{}", t!("This run doesn't reach the goal within {most} events. Build a shorter run.", most = thousands(EVENTS_MAX)))]
     TooLong,
@@ -58,39 +58,37 @@ pub fn play_bounded(
 }
 
 /// Replays the actions in a link's `payload` after the inputs of `start`, and returns the number of actions
-/// that it takes to achieve `aim`. The actions may change only the settings in `adjustable`.
+/// that it takes to solve `challenge`.
 ///
 /// # Errors
-/// Fails if the run doesn't continue `start`, or doesn't achieve the aim.
-pub fn replay(
-    start: &Scenario,
-    aim: &Aim<&str>,
-    adjustable: &[String],
-    payload: &str,
-) -> Result<usize, RunError> {
+/// Fails if the run doesn't continue `start`, breaks a limit on its way, or doesn't achieve the aim.
+pub fn replay(start: &Scenario, challenge: &Challenge, payload: &str) -> Result<usize, RunError> {
     let lab = resolve::check(start)?;
     let submitted = link::decode(payload)?;
     let actions = actions_after(lab, start, &submitted).ok_or(RunError::OtherStart)?;
     let run = Scenario { inputs: [&start.inputs, actions].concat(), ..start.clone() };
     resolve::check(&run)?;
 
-    for action in actions {
-        match &action.input {
-            Input::Reseed(_) => return Err(RunError::OtherStart),
-            Input::Set { key, .. } if !adjustable.contains(key) => {
-                return Err(RunError::Setting(lab.param(key).map_err(ScenarioError::from)?.label));
-            }
-            _ => {}
-        }
+    if actions.iter().any(|action| matches!(action.input, Input::Reseed(_))) {
+        return Err(RunError::OtherStart);
     }
 
     // A link can show a moment before the goal is reached or long after it, so the shorter replay comes first.
     let deadline = run.inputs.last().map_or(0, |last| last.when.at).saturating_add(GOAL_TIMEOUT);
-    match play(lab, &run, start.inputs.len(), aim, deadline) {
+    let outcome = match play(lab, &run, start.inputs.len(), &challenge.aim, deadline) {
         Err(RunError::Missed) if submitted.shown.at > deadline => {
-            play(lab, &run, start.inputs.len(), aim, submitted.shown.at)
+            play(lab, &run, start.inputs.len(), &challenge.aim, submitted.shown.at)
         }
         outcome => outcome,
+    };
+
+    // As on the page, what the student did after reaching the goal doesn't matter.
+    let judged = actions.iter().take(outcome.as_ref().map_or(usize::MAX, |reached| reached.judged));
+    let world = lab.build(&start.settings, start.seed).map_err(ScenarioError::from)?;
+    let limits = Limits::of_challenge(challenge, &*world).expect("a test reads every challenge's limits");
+    match limits.first_broken(lab, world.node_names().len(), judged.map(|action| &action.input)) {
+        Some(limit) => Err(RunError::Limit(limit.describe(&world.node_titles()))),
+        None => outcome.map(|reached| reached.actions),
     }
 }
 
@@ -108,8 +106,15 @@ fn actions_after<'a>(lab: &Lab, start: &Scenario, run: &'a Scenario) -> Option<&
     (is_same_world && opening.iter().zip(&start.inputs).all(is_same)).then_some(actions)
 }
 
+/// How many of the student's actions came before the goal.
+struct Reached {
+    actions: usize,
+    /// This also counts a fault that violates a property by itself, and so has the very instant of the violation.
+    judged: usize,
+}
+
 /// Plays a validated run until the time `end`. The first `given` inputs aren't the student's.
-fn play(lab: &Lab, run: &Scenario, given: usize, aim: &Aim<&str>, end: Micros) -> Result<usize, RunError> {
+fn play(lab: &Lab, run: &Scenario, given: usize, aim: &Aim<&str>, end: Micros) -> Result<Reached, RunError> {
     let mut trace = Trace::default();
     let story = matches!(aim, Aim::Reach(_)).then_some(&mut trace);
     let world = play_bounded(lab, run, When::after_all_events_at(end), story)?;
@@ -119,14 +124,19 @@ fn play(lab: &Lab, run: &Scenario, given: usize, aim: &Aim<&str>, end: Micros) -
             let verdict =
                 world.verdicts().into_iter().find(|verdict| verdict.property.label.id() == *property);
             let violation = verdict.and_then(|verdict| verdict.violation);
-            violation.map(|violation| run.inputs.iter().take_while(|it| it.when < violation.when).count())
+            violation.map(|violation| {
+                let before = run.inputs.iter().take_while(|it| it.when < violation.when).count();
+                (before, run.inputs.iter().take_while(|it| it.when.at <= violation.when.at).count())
+            })
         }
         Aim::Reach(milestone) => {
             let begins = run.inputs[..given].last().map_or(When::after_all_events_at(0), |last| last.when);
             let mut lines = trace.story_lines(trace.story_index_after(begins)..usize::MAX);
-            lines.find(|(_, it)| it.line.has_id_or_milestone(milestone)).map(|(_, it)| it.inputs as usize)
+            let line = lines.find(|(_, it)| it.line.has_id_or_milestone(milestone));
+            line.map(|(_, it)| (it.inputs as usize, it.inputs as usize))
         }
     };
     let failure = if world.when().events >= EVENTS_MAX { RunError::TooLong } else { RunError::Missed };
-    inputs.map(|inputs| inputs.saturating_sub(given)).ok_or(failure)
+    let (actions, judged) = inputs.ok_or(failure)?;
+    Ok(Reached { actions: actions.saturating_sub(given), judged: judged.saturating_sub(given) })
 }

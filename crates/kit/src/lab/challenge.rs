@@ -33,6 +33,19 @@ impl<Name> Aim<Name> {
     }
 }
 
+/// What the reader is allowed to do in a challenge, as it was written. Each list has spaces between its words.
+#[derive(Clone, Copy, Debug)]
+pub struct WrittenLimits {
+    /// The kinds of action. If there are none, any kind is allowed.
+    pub allowed: &'static str,
+    /// The keys of the settings that can be changed.
+    pub adjustable: &'static str,
+    /// The nodes that no fault is allowed to strike.
+    pub spared: &'static str,
+    /// The most nodes that the reader can act on.
+    pub victims: Option<u16>,
+}
+
 /// A goal for the user to achieve in as few actions as possible.
 #[derive(Debug)]
 pub struct Challenge {
@@ -47,6 +60,7 @@ pub struct Challenge {
     pub script: Script,
     /// The condition that completes the challenge.
     pub aim: Aim<&'static str>,
+    pub limits: WrittenLimits,
     /// The number of actions in `solution`.
     pub par: u16,
     /// The shortest known solution.

@@ -11,7 +11,7 @@ mod rehearsal;
 mod scene;
 mod variants;
 
-pub use challenge::{Aim, Challenge, GOAL_TIMEOUT};
+pub use challenge::{Aim, Challenge, GOAL_TIMEOUT, WrittenLimits};
 pub use comparison::Comparison;
 pub use example::{Candidate, ExampleCode, Question, Schedule};
 pub use fault_model::{FaultModel, Faults, Participants, Prologue, SLIGHT_DRIFT};

@@ -2,6 +2,7 @@
 
 use crate::lab::{Lab, Settings};
 use crate::scenario::{Goal, Scenario};
+use netsplit_kit::lab::Challenge;
 use netsplit_sim::{Input, MS, Micros, TimedInput, When};
 
 /// How much simulated time, in µs, is shown before a fault that precedes the scene's `opens` time.
@@ -39,6 +40,12 @@ impl Setup {
             goal: scenario.goal.clone(),
             is_opening: scenario.is_opening,
         }
+    }
+
+    /// Returns the challenge that the run started from, provided that the run still has a goal.
+    pub fn challenge(&self) -> Option<&'static Challenge> {
+        self.goal.as_ref()?;
+        self.lab.challenge(self.scene?)
     }
 
     /// Returns the instant at which to open a run with these inputs. This is when the run's challenge begins

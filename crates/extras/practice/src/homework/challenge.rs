@@ -10,7 +10,6 @@ use netsplit_catalogue::{labs, link};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::Challenge;
-use netsplit_sim::Input;
 use std::fmt;
 
 pub const CHALLENGES_MAX: usize = 20;
@@ -71,16 +70,12 @@ impl ChallengeItem {
     /// Replays the run in a link, and returns the number of actions with which it solves the challenge.
     ///
     /// # Errors
-    /// Fails if the link holds no run of this challenge, or if the run doesn't reach the goal.
+    /// Fails if the link holds no run of this challenge, or if the run doesn't reach the goal within its limits.
     pub fn check(&self, link: &str) -> Result<usize, RunError> {
         let Claim::Unsafe(payload) = Claim::from_link(link).map_err(RunError::NoRun)? else {
             return Err(RunError::Missed);
         };
-        // Changing a setting would make many challenges trivial, but a few challenges are about a setting.
-        let solution = preset::inputs(self.lab, self.challenge.solution).into_iter();
-        let keys = solution
-            .filter_map(|(_, input)| if let Input::Set { key, .. } = input { Some(key) } else { None });
-        replay(&self.start(), &self.challenge.aim, &keys.collect::<Vec<_>>(), &payload)
+        replay(&self.start(), self.challenge, &payload)
     }
 }
 

@@ -3,6 +3,7 @@
 use super::class::shared_run;
 use super::homework;
 use netsplit_catalogue::link;
+use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::{Scenario, payload, preset};
 use netsplit_kit::lab::Aim;
 use netsplit_practice::RunError;
@@ -50,9 +51,51 @@ fn a_run_must_start_from_the_challenge_and_leave_its_settings_alone() {
         assert_eq!(forged("raft/lost-write", change), Err(RunError::OtherStart));
     }
     let lossy = forged("raft/lost-write", |run| append(run, 400 * MS, set("loss", 1)));
-    assert!(matches!(lossy, Err(RunError::Setting(_))), "{lossy:?}");
+    assert!(matches!(lossy, Err(RunError::Limit(_))), "{lossy:?}");
     let invalid = forged("raft/lost-write", |run| append(run, 400 * MS, Input::Crash(NodeId(900))));
     assert!(matches!(invalid, Err(RunError::Scenario(_))), "{invalid:?}");
+}
+
+/// Returns the verdict on a run that takes these actions, 1 ms apart, where the challenge's solution begins.
+fn attempted(challenge: &str, actions: &[&str]) -> Result<usize, String> {
+    let item = homework(&format!("challenges={challenge}")).challenges[0];
+    let (turn, _) = item.challenge.solution.actions().next().unwrap();
+    let start = preset::from_challenge(item.lab, item.challenge.id).unwrap();
+    let world = item.lab.build(&start.settings, start.seed).unwrap();
+    let format = InputFormat { lab: item.lab, nodes: world.node_names() };
+    let inputs = (0..).zip(actions).map(|(place, action)| (turn + place * MS, format.parse(action).unwrap()));
+    let shared = shared_run(&item, &inputs.collect::<Vec<_>>());
+    let verdict = item.check(&shared);
+
+    // The limits are the challenge's own, so a link can't shed them by leaving out where it came from.
+    let run = link::decode(shared.rsplit('/').next().unwrap()).unwrap();
+    let bare = Scenario { scene: None, goal: None, ..run };
+    assert_eq!(item.check(&payload::moment_address(&link::encode(&bare))), verdict);
+    verdict.map_err(|why| why.to_string())
+}
+
+#[test]
+fn a_run_that_does_what_the_text_forbids_is_refused_with_the_limit() {
+    let cases: [(&str, &[&str], &str); 7] = [
+        ("kubernetes/make-it-matter", &["kill service"], "interferes with Service"),
+        ("kubernetes/make-it-matter", &["cut users | control service n1 n2 n3"], "interferes with Users"),
+        ("dns/old-address", &["cut ns1 | ns2", "ns1 move", "ann visit"], "splits the network"),
+        ("web-search/one-in-twelve", &["s1a hiccup", "s2a hiccup"], "interferes with more than 1 node"),
+        ("dfs/one-line-gone", &["kill server"], "interferes with "),
+        ("split-brain/lost-deposit", &["wipe bank"], "wipes or stalls a disk"),
+        ("generals/disobedience", &["kill L2"], "kills a node"),
+    ];
+    for (challenge, actions, limit) in cases {
+        let why = attempted(challenge, actions).expect_err(challenge);
+        assert!(why.starts_with(&format!("This run {limit}")), "{challenge}: {why}");
+    }
+    assert_eq!(attempted("kubernetes/make-it-matter", &["cut n1 | control service users n2 n3"]), Ok(1));
+    assert_eq!(attempted("web-search/one-in-twelve", &["s3a hiccup"]), Ok(1));
+}
+
+#[test]
+fn what_a_student_does_after_reaching_the_goal_breaks_no_limit() {
+    assert_eq!(forged("raft/two-leaders", |run| append(run, 5_000 * MS, set("loss", 1))), Ok(1));
 }
 
 #[test]
