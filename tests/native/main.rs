@@ -36,6 +36,7 @@ mod search;
 mod session_guarantees;
 mod side_by_side;
 mod starting_state;
+mod stored;
 mod style_sheets;
 mod survival;
 mod tidy;

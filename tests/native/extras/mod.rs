@@ -13,3 +13,4 @@ mod practice;
 mod programs;
 #[cfg(feature = "raster")]
 mod raster;
+mod stored;
