@@ -13,10 +13,12 @@
 mod figure;
 mod label;
 mod part;
+mod script;
 
 pub use figure::{capital, clock, decimal_mark, fixed, marked, seconds, shown, thousands, unmarked};
 pub use label::Label;
 pub use part::write_part;
+pub use script::{is_right_to_left, is_wide, word_count};
 
 use part::Part;
 use std::cell::{Cell, RefCell};
