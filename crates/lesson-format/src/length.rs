@@ -1,6 +1,7 @@
 //! Estimates the length of a lesson, in words and in minutes.
 
 use crate::{Action, Answers, Block, Inline, Lesson, Move, Step, plain};
+use netsplit_text::{is_wide, word_count};
 
 /// A learner spends twice as long on each word as in ordinary reading.
 const WORD_MS: usize = 500;
@@ -42,7 +43,8 @@ impl Step {
         const LINE: usize = 85;
         const BUTTON: usize = 10;
         const LINES_MAX: usize = 3;
-        let letters = |line: &[Inline]| plain(line).chars().count();
+        let letters =
+            |line: &[Inline]| -> usize { plain(line).chars().map(|it| 1 + usize::from(is_wide(it))).sum() };
         let lines = |item: &Move| match &item.what {
             Action::Say(Block::Paragraph(line)) => letters(line).div_ceil(LINE),
             Action::Ask(question) => {
@@ -77,7 +79,8 @@ pub fn words(line: &[Inline]) -> usize {
         | Inline::Emphasis(words)
         | Inline::Strong(words)
         | Inline::Link { text: words, .. } => {
-            words.split_whitespace().filter(|word| word.chars().any(char::is_alphanumeric)).count()
+            let signs = words.split_whitespace().filter(|word| !word.contains(char::is_alphanumeric));
+            word_count(words).saturating_sub(signs.map(word_count).sum())
         }
         Inline::Code(_) | Inline::Role(_) => 1,
     };

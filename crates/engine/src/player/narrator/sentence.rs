@@ -11,6 +11,7 @@ use crate::player::queries::{changes_a_role, latest_story_line};
 use crate::player::timeline::Timeline;
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{EventKind, Label, Micros, StoryRecord, When};
+use netsplit_text::word_count;
 
 /// The usual limit for subtitles.
 pub const WORDS_PER_SECOND: f64 = 3.0;
@@ -53,7 +54,7 @@ pub(super) struct Narration {
 
 fn reading_seconds(timeline: &Timeline, told: &StoryRecord) -> f64 {
     let text = told.line.plain_text(&timeline.current_branch().titles);
-    let words = text.split_whitespace().count() as f64;
+    let words = word_count(&text) as f64;
     let seconds = (FINDING_SECONDS + words / WORDS_PER_SECOND).max(READING_SECONDS_MIN);
     if told.event.is_none() && told.line.milestone.is_none() {
         seconds.min(FAULT_SECONDS_MAX)
