@@ -7,9 +7,11 @@
 pub mod animation;
 mod ask;
 mod comparison;
+mod font;
 pub mod gif;
 mod inline;
 pub mod markdown;
+mod paragraph;
 pub mod slide;
 mod still;
 mod style;
@@ -20,7 +22,7 @@ pub use ask::{FigureForm, SIZE, time};
 pub use comparison::comparison;
 pub use still::still;
 pub use style::{DIAGRAM, STAGE, TOKENS};
-pub use theme::follow_colour_scheme;
+pub use theme::{follow_colour_scheme, in_colour_scheme};
 pub use write::escaped;
 
 use super::diagram::figure as diagram;
@@ -92,6 +94,15 @@ pub struct SvgFile {
     pub svg: String,
     /// The width and height after scaling, in px.
     pub size: (f64, f64),
+}
+
+impl SvgFile {
+    fn with_style(mut self, css: &str) -> Self {
+        let end = self.svg.rfind("</svg>").unwrap_or_default();
+        // tidy-ok: this is a standalone file with no Content-Security-Policy.
+        self.svg.insert_str(end, &format!("<style>\n{css}</style>\n"));
+        self
+    }
 }
 
 /// One section of a figure, with its CSS class, style sheets, background colour and height.

@@ -1,5 +1,6 @@
 //! A slide. As in presenter mode, a few words stand above the figure, and more stand on its left.
 
+use super::paragraph::{self, Line, Span};
 use super::{FigureContent, FigureOptions, Part, SvgFile, about, document, parts, style, written};
 use crate::numbers::{fixed, px};
 use crate::stage::content::look::Highlights;
@@ -7,12 +8,13 @@ use crate::stage::primitives::geometry::Point;
 use crate::stage::primitives::shape::{Align, Shapes, Style};
 use crate::stage::primitives::text::Font;
 use netsplit_engine::player::Player;
+use netsplit_text::is_right_to_left;
 
 /// The share of the width that words on the left get, and of the height that words above get.
 const WORDS_SHARE: f64 = 0.34;
 const CAPTION_SHARE: f64 = 0.2;
 const MARGIN_SHARE: f64 = 0.025;
-/// The share of its room that a line may fill. An export can fall back on a wider font than the page's.
+/// The share of its room that a line may fill. The widths of letters that our font lacks are only estimates.
 const FILL: f64 = 0.92;
 /// How much the words are enlarged on a slide of 720 px: by the first of these factors at which they fit.
 const ZOOMS: [f64; 5] = [2.0, 1.7, 1.4, 1.1, 0.8];
@@ -76,7 +78,7 @@ pub fn slide(title: &str, words: &[Paragraph], figure: &SlideFigure, how: &Figur
     };
     let mut drawing = Shapes::default();
     for zoom in ZOOMS.map(|zoom| zoom * height / ZOOMS_HEIGHT) {
-        let (lines, bottom) = typeset(words, FILL * room.x / zoom, is_above);
+        let (lines, bottom) = typeset(words, room.x / zoom, is_above);
         let top = if is_above { (room.y - (bottom - GAP) * zoom) / 2.0 } else { margin };
         let transform = format!("translate({} {}) scale({})", px(margin), px(top), fixed(zoom, 3));
         drawing = Shapes::default();
@@ -91,9 +93,21 @@ pub fn slide(title: &str, words: &[Paragraph], figure: &SlideFigure, how: &Figur
     document(&(written(&part, how.dark, width, 0.0) + &figure.svg), how, title, figure.about.trim())
 }
 
-/// Breaks paragraphs into lines of at most `room` px, and also returns their height. In a wide room, choices share
-/// a line.
-fn typeset(words: &[Paragraph], room: f64, is_wide: bool) -> (Shapes, f64) {
+/// Whether a file is a slide as [`slide`] writes it. A drawing program that saves a slide again writes other markup.
+pub fn is_slide(svg: &str) -> bool {
+    let has_our_head = svg.starts_with("<svg xmlns=\"http://www.w3.org/2000/svg\" version=\"1.1\" width=\"")
+        && svg.contains(" role=\"img\">\n<title>");
+    has_our_head
+        && svg.contains(")\">\n<g transform=\"translate(0 0)\">\n<rect ")
+        && svg.contains("</g>\n</g>\n")
+}
+
+/// Breaks paragraphs into lines for a column of `width` px, and also returns their height. In a wide column, choices
+/// share a line.
+fn typeset(words: &[Paragraph], width: f64, is_wide: bool) -> (Shapes, f64) {
+    let room = FILL * width;
+    let all_words: Vec<&str> = words.iter().map(|(_, text)| text.as_str()).collect();
+    let starts_on_right = is_right_to_left(&all_words.join(" "));
     let mut shapes = Shapes::default();
     let mut top = 0.0;
     let mut after_choice: Option<Point> = None;
@@ -104,17 +118,22 @@ fn typeset(words: &[Paragraph], room: f64, is_wide: bool) -> (Shapes, f64) {
             ParagraphKind::RightChoice => (Font::Bold, ("toned", "tone-good")),
             ParagraphKind::WrongChoice => (Font::Body, ("muted", "")),
         };
+        let mut write = |line: Line, at: Point| {
+            let line = if is_right_to_left(text) { paragraph::right_to_left(line) } else { line };
+            let (x, align) = if starts_on_right { (width - at.x, Align::End) } else { (at.x, Align::Start) };
+            shapes.text(paragraph::text_of(&line).trim_end(), Point::new(x, at.y), align, font, style);
+        };
+        let whole = vec![Span { text: text.clone(), is_bold: font == Font::Bold }];
         let shares_line = is_wide && !matches!(kind, ParagraphKind::Strong | ParagraphKind::Plain);
         let after = |at: Point| at + Point::new(font.width(text) / FILL + 3.0 * GAP, 0.0);
         if let Some(at) = after_choice.filter(|at| shares_line && at.x + font.width(text) <= room) {
-            shapes.text(text, at, Align::Start, font, style);
+            write(whole, at);
             after_choice = Some(after(at));
             continue;
         }
         after_choice = shares_line.then(|| after(Point::new(0.0, top + font.height() / 2.0)));
-        for line in font.wrapped(text, room) {
-            let at = Point::new(0.0, top + font.height() / 2.0);
-            shapes.text(&font.fitted(&line, room), at, Align::Start, font, style);
+        for line in paragraph::filled(&whole, room) {
+            write(line, Point::new(0.0, top + font.height() / 2.0));
             top += font.height();
         }
         top += GAP;

@@ -3,6 +3,8 @@
 use super::SvgFile;
 use super::style::{self, Sheet, get};
 
+const IN_THE_DARK: &str = "@media (prefers-color-scheme:dark){\n";
+
 /// Returns each colour of the light theme with its counterpart in the dark one. Of two tokens with the same light
 /// colour, the first decides.
 pub fn dark_colours() -> Vec<(String, String)> {
@@ -20,12 +22,17 @@ pub fn dark_colours() -> Vec<(String, String)> {
 
 /// Makes CSS rules apply only if the reader's colour scheme is dark.
 pub fn in_the_dark(rules: &str) -> String {
-    format!("@media (prefers-color-scheme:dark){{\n{rules}}}\n")
+    format!("{IN_THE_DARK}{rules}}}\n")
+}
+
+/// Returns a figure that follows the reader's colour scheme as it looks in one of the two.
+pub fn in_colour_scheme(svg: &str, is_dark: bool) -> String {
+    svg.replace(IN_THE_DARK, if is_dark { "@media all{\n" } else { "@media not all{\n" })
 }
 
 /// Adds a style sheet that replaces the colours in a light figure's attributes. A program that ignores it shows the
 /// light figure.
-pub fn follow_colour_scheme(file: &mut SvgFile) {
+pub fn follow_colour_scheme(file: SvgFile) -> SvgFile {
     let mut rules = String::new();
     for (light, dark) in dark_colours() {
         for name in ["fill", "stroke"] {
@@ -35,7 +42,5 @@ pub fn follow_colour_scheme(file: &mut SvgFile) {
             }
         }
     }
-    let end = file.svg.rfind("</svg>").unwrap_or_default();
-    // tidy-ok: this is a standalone file with no Content-Security-Policy.
-    file.svg.insert_str(end, &format!("<style>\n{}</style>\n", in_the_dark(&rules)));
+    file.with_style(&in_the_dark(&rules))
 }

@@ -5,7 +5,8 @@ mod narration;
 mod smil;
 mod tracks;
 
-pub use narration::{Bands, Narration, Span};
+pub use super::paragraph::Span;
+pub use narration::{Bands, Narration};
 pub use smil::AnimatedSvg;
 
 use super::inline::Inliner;

@@ -2,11 +2,13 @@
 
 use crate::breakpoints::PHONE_MAX;
 use crate::export::FigureOptions;
+use crate::export::paragraph::{self, Line, Span};
 use crate::markup::{Element, Markup};
 use crate::numbers::{number, px, translate};
 use crate::stage::primitives::measures::{GAP, PADDING};
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{ServiceState, Status};
+use netsplit_text::is_right_to_left;
 use std::rc::Rc;
 
 /// The size of the status's type and of the caption's, in px: on a phone, on a wider screen and on a slide.
@@ -15,15 +17,8 @@ const CAPTION_SIZES: [f64; 3] = [16.0, 20.0, 24.0];
 /// The distance from one line to the next, and from the top of a line to its baseline, as shares of the type's size.
 const LINE_HEIGHT: f64 = 1.3;
 const BASELINE: f64 = 1.01;
-/// The share of its room that a line can fill. The page makes a GIF with the system's font, which can be wider than ours.
+/// The share of its room that a line can fill. The widths of letters that our font lacks are only estimates.
 const FILL: f64 = 0.94;
-
-/// A piece of a sentence.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Span {
-    pub text: String,
-    pub is_bold: bool,
-}
 
 /// What a frame says.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -56,7 +51,7 @@ impl Bands {
 impl Narration {
     /// Returns the caption without its emphasis.
     pub fn caption_text(&self) -> String {
-        self.caption.iter().map(|span| span.text.as_str()).collect()
+        paragraph::text_of(&self.caption)
     }
 
     pub(super) fn draw(&self, bands: Bands, how: &FigureOptions) -> Element {
@@ -98,7 +93,7 @@ fn tone(state: ServiceState) -> &'static str {
 
 /// Centred lines of text.
 struct TextBlock {
-    lines: Vec<Vec<Span>>,
+    lines: Vec<Line>,
     /// The size of the type, in px.
     size: f64,
 }
@@ -108,7 +103,11 @@ impl TextBlock {
         let width = how.size.0;
         let size = sizes[if width <= PHONE_MAX { 0 } else { 1 + usize::from(how.big) }];
         let room = FILL * (width - 2.0 * PADDING) * Font::Body.size() / size;
-        TextBlock { lines: wrapped(spans, room), size }
+        let mut lines = paragraph::balanced(spans, room);
+        if is_right_to_left(&paragraph::text_of(spans)) {
+            lines = lines.into_iter().map(paragraph::right_to_left).collect();
+        }
+        TextBlock { lines, size }
     }
 
     fn height(&self) -> f64 {
@@ -129,7 +128,7 @@ impl TextBlock {
             let bold = Element::new("tspan").attribute("font-weight", "700").attribute("fill", bold_ink);
             bold.child(&span.text).into()
         };
-        let line = |(nth, spans): (usize, &Vec<Span>)| {
+        let line = |(nth, spans): (usize, &Line)| {
             Element::text_at(0.0, (nth as f64 * LINE_HEIGHT + BASELINE) * unit)
                 .attribute("text-anchor", "middle")
                 .class("plain")
@@ -142,98 +141,5 @@ impl TextBlock {
             .key(key)
             .attribute("transform", transform)
             .children(self.lines.iter().enumerate().map(line))
-    }
-}
-
-/// Breaks spans into lines of similar length, which are at most `room` px wide in the body font.
-fn wrapped(spans: &[Span], room: f64) -> Vec<Vec<Span>> {
-    let words = words(spans, room);
-    let fewest = lines(&words, room).len();
-    let mut narrowed = (10..=20).map(|twentieths| lines(&words, room * f64::from(twentieths) / 20.0));
-    narrowed.find(|lines| lines.len() == fewest).unwrap_or_default()
-}
-
-fn lines(words: &[Vec<Span>], room: f64) -> Vec<Vec<Span>> {
-    let mut lines: Vec<Vec<Span>> = Vec::new();
-    let mut left = 0.0;
-    for word in words {
-        let width: f64 = word.iter().map(|span| font(span).width(&span.text)).sum();
-        if width - Font::Body.width(" ") > left || lines.is_empty() {
-            lines.push(Vec::new());
-            left = room;
-        }
-        left -= width;
-        let line = lines.last_mut().expect("a line has just been added");
-        for span in word {
-            append(line, span.clone());
-        }
-    }
-    lines
-}
-
-/// Splits spans after each space. A word that is wider than `room` is split too, so that none of it is cut off.
-fn words(spans: &[Span], room: f64) -> Vec<Vec<Span>> {
-    let mut words = vec![Vec::new()];
-    let mut width = 0.0;
-    for span in spans {
-        for letter in span.text.chars() {
-            let is_gap = letter.is_ascii_whitespace();
-            let text = if is_gap { ' ' } else { letter }.to_string();
-            let advance = font(span).width(&text);
-            if !is_gap && width + advance > room {
-                words.push(Vec::new());
-                width = 0.0;
-            }
-            let word = words.last_mut().expect("there is always a word");
-            if is_gap && word.is_empty() {
-                continue;
-            }
-            append(word, Span { text, is_bold: span.is_bold });
-            width += advance;
-            if is_gap {
-                words.push(Vec::new());
-                width = 0.0;
-            }
-        }
-    }
-    words.retain(|word| !word.is_empty());
-    words
-}
-
-fn append(spans: &mut Vec<Span>, span: Span) {
-    match spans.last_mut() {
-        Some(last) if last.is_bold == span.is_bold => last.text += &span.text,
-        _ => spans.push(span),
-    }
-}
-
-fn font(span: &Span) -> Font {
-    if span.is_bold { Font::Bold } else { Font::Body }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    fn texts(pieces: &[(&str, bool)], room: f64) -> Vec<String> {
-        let span = |(text, is_bold): &(&str, bool)| Span { text: (*text).to_owned(), is_bold: *is_bold };
-        let spans: Vec<Span> = pieces.iter().map(span).collect();
-        let text = |line: &Vec<Span>| line.iter().map(|span| span.text.as_str()).collect();
-        wrapped(&spans, room).iter().map(text).collect()
-    }
-
-    #[test]
-    fn a_bold_name_keeps_its_full_stop() {
-        let room_without_stop = Font::Body.width("It kills") + Font::Bold.width("n1");
-        let lines = texts(&[("It kills ", false), ("n1", true), (".", false)], room_without_stop);
-        assert_eq!(lines, ["It kills ", "n1."]);
-    }
-
-    #[test]
-    fn a_word_that_is_wider_than_a_line_loses_no_letter() {
-        let word = "W".repeat(30);
-        let lines = texts(&[(&word, false)], 100.0);
-        assert!(lines.iter().all(|line| Font::Body.width(line) <= 100.0), "{lines:?}");
-        assert_eq!(lines.concat(), word);
     }
 }

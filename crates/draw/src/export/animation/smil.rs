@@ -8,7 +8,6 @@ use super::{FRAME_SECONDS, Frame};
 use crate::export::style::PRESENTATION;
 use crate::export::{FigureOptions, SvgFile, document, escaped, theme};
 use crate::numbers::number;
-use base64::Engine;
 use std::fmt::Write;
 use std::ops::Range;
 
@@ -19,8 +18,8 @@ const OPACITY_TOLERANCE: f64 = 0.01;
 const SCALE_TOLERANCE: f64 = TOLERANCE / 1_000.0;
 
 /// A program that can't animate shows the still, and so does a browser whose user prefers reduced motion.
-const CSS: &str = "text{text-rendering:geometricPrecision}\n\
-                   @media (prefers-reduced-motion:no-preference){#still{display:none}#moving{display:inline}}\n";
+const CSS: &str =
+    "@media (prefers-reduced-motion:no-preference){#still{display:none}#moving{display:inline}}\n";
 
 /// Collects frames, and writes them as an animated SVG.
 #[derive(Default)]
@@ -37,15 +36,8 @@ impl AnimatedSvg {
         self.last = Some(frame);
     }
 
-    /// Returns the file. `font` is Inter as WOFF2: a picture can't load a font, so the file has to contain it.
-    /// With `follows_scheme`, light frames turn dark if the reader's colour scheme is.
-    pub fn finish(
-        self,
-        how: &FigureOptions,
-        [title, about]: [&str; 2],
-        font: Option<&[u8]>,
-        follows_scheme: bool,
-    ) -> SvgFile {
+    /// Returns the file. With `follows_scheme`, light frames turn dark if the reader's colour scheme is.
+    pub fn finish(self, how: &FigureOptions, [title, about]: [&str; 2], follows_scheme: bool) -> SvgFile {
         let mut still = Tracks::default();
         still.add(0, self.last.as_ref().map_or(&[], |frame| &frame.0));
         let mut writer = Writer::default();
@@ -64,23 +56,11 @@ impl AnimatedSvg {
         if follows_scheme {
             css += &writer.dark_rules();
         }
-        css.extend(font.map(font_face));
         // tidy-ok: this is a standalone file with no Content-Security-Policy.
-        let mut file = document(&format!("<style>\n{css}</style>\n{}", writer.out), how, title, about);
-        if follows_scheme {
-            // Bold words keep their colour in an attribute.
-            theme::follow_colour_scheme(&mut file);
-        }
-        file
+        let file = document(&format!("<style>\n{css}</style>\n{}", writer.out), how, title, about);
+        // Bold words keep their colour in an attribute.
+        if follows_scheme { theme::follow_colour_scheme(file) } else { file }
     }
-}
-
-fn font_face(woff2: &[u8]) -> String {
-    let data = base64::engine::general_purpose::STANDARD.encode(woff2);
-    format!(
-        "/* Inter, by The Inter Project Authors, under the SIL Open Font License 1.1 */\n\
-         @font-face{{font-family:Inter;font-weight:400 700;src:url(data:font/woff2;base64,{data})}}\n"
-    )
 }
 
 /// Presentation attributes, which many shapes share.
