@@ -1,5 +1,7 @@
 //! Measures and shortens text without a browser, so that every program lays out a picture in the same way.
 
+use netsplit_text::is_wide;
+
 /// The advance widths of the printable ASCII characters in Inter, in hundredths of the font size.
 #[rustfmt::skip]
 const MEDIUM: [u8; 95] = [
@@ -64,7 +66,27 @@ impl Font {
             ' '..='~' => MEDIUM[letter as usize - 32],
             '·' | '’' => 29,
             '\u{a0}' => MEDIUM[0],
-            '\u{a1}'..='\u{24f}' | '€' | '–' | '−' | '“' | '”' | '„' => 66,
+            // Joiners, and the vowels that Hebrew, Arabic and Thai put above or below a letter.
+            '\u{200b}'..='\u{200f}'
+            | '\u{fe0f}'
+            | '\u{591}'..='\u{5bd}'
+            | '\u{64b}'..='\u{65f}'
+            | '\u{e31}'
+            | '\u{e34}'..='\u{e3a}'
+            | '\u{e47}'..='\u{e4e}' => 0,
+            // More Latin letters; Hebrew, Arabic and Devanagari; Thai; some signs
+            '\u{a1}'..='\u{24f}'
+            | '\u{5be}'..='\u{97f}'
+            | '\u{e00}'..='\u{e7f}'
+            | '€'
+            | '–'
+            | '−'
+            | '“'
+            | '”'
+            | '„' => 66,
+            // Emoji
+            '\u{1f300}'..='\u{1faff}' => 125,
+            _ if is_wide(letter) => 100,
             _ => 96,
         };
         let weight = if matches!(self, Font::Small | Font::Body) { 1.0 } else { BOLD };
@@ -157,23 +179,6 @@ impl Font {
             }
         }
         rest
-    }
-
-    /// Breaks `text` at spaces into lines of at most `room` px. If it needs several, a colon also ends a line.
-    pub fn wrapped(self, text: &str, room: f64) -> Vec<String> {
-        if self.width(text) <= room {
-            return vec![text.to_owned()];
-        }
-        let mut lines: Vec<String> = Vec::new();
-        for word in text.split(' ') {
-            match lines.last_mut() {
-                Some(line) if !line.ends_with(':') && self.width(&format!("{line} {word}")) <= room => {
-                    line.extend([" ", word]);
-                }
-                _ => lines.push(word.to_owned()),
-            }
-        }
-        lines
     }
 
     /// Breaks `text` into at most two lines of similar length, each at most `room` px wide.
