@@ -5,6 +5,7 @@
 
 pub mod link;
 mod playthrough;
+pub mod rewrite;
 mod script;
 mod sites;
 pub mod staging;
