@@ -9,7 +9,6 @@ use netsplit_draw::export::animation::{AnimatedSvg, FRAME_SECONDS};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::lab::Lab;
 use netsplit_lessons::animation::{Animation, Source};
-use netsplit_lessons::example::read_lesson;
 use netsplit_lessons::figure::Figure;
 use netsplit_lessons::slides::PROJECTOR;
 use netsplit_test_support::effort::effort;
@@ -114,7 +113,7 @@ fn compare_with_stills(source: &Source, frames_max: usize) -> f64 {
     let frames: Vec<_> = animation.by_ref().take(frames_max).collect();
     let mut svg = AnimatedSvg::default();
     frames.iter().cloned().for_each(|frame| svg.add(frame));
-    let file = animation.finish_svg(svg, None, false).svg;
+    let file = animation.finish_svg(svg, false).svg;
     let document = Document::parse(&file).expect("it is well formed");
     let css = document.descendants().find(|node| node.has_tag_name("style")).and_then(|it| it.text());
     let in_group = |id: &str, time: f64| {
@@ -153,6 +152,5 @@ fn twenty_seconds_of_raft_fit_in_200_kb_with_the_font() {
 
 #[test]
 fn an_example_shows_its_stills_through_a_partition() {
-    let lesson = read_lesson(include_str!("../../docs/pictures/raft.md")).expect("it has no mistakes");
-    compare_with_stills(&Source::Example(lesson.into()), usize::MAX);
+    compare_with_stills(&Source::example(include_str!("../../docs/pictures/raft.md")), usize::MAX);
 }

@@ -41,6 +41,12 @@ pub fn has_caption_above(guide: &Guide) -> bool {
     lesson.staging.is_some() && lesson.steps.get(guide.step()).is_some_and(Step::is_brief)
 }
 
+/// Whether [`SlideMaker::advance`] could give a picture this name.
+pub fn is_slide_name(name: &str) -> bool {
+    let number = name.strip_prefix("step-").map(|rest| rest.strip_suffix("_answer").unwrap_or(rest));
+    number.is_some_and(|number| number.len() >= 2 && number.bytes().all(|digit| digit.is_ascii_digit()))
+}
+
 /// Makes the pictures step by step, and keeps to the time slice.
 pub struct SlideMaker {
     lesson: Rc<Lesson>,

@@ -7,6 +7,7 @@ use netsplit_draw::export::animation::Span;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::player::{Player, WORDS_PER_SECOND};
 use netsplit_lesson_format::{Answers, Lesson};
+use netsplit_text::word_count;
 use std::rc::Rc;
 
 /// The time that the eye needs to find a new caption, and to take in the picture at the end of a step, in seconds.
@@ -27,7 +28,8 @@ pub struct ExamplePlayback {
 
 impl ExamplePlayback {
     pub fn new(lesson: Rc<Lesson>, figure: &Figure) -> Result<Self, AnimationError> {
-        let mut player = figure.player_of(&lesson).map_err(unplayable)?;
+        let mut player = crate::player(&lesson).map_err(unplayable)?;
+        figure.apply_to_player(&mut player);
         player.narrator.omit_remedy();
         let guide = Guide::begin_on_page(lesson, &mut player, false);
         let mut playback = ExamplePlayback {
@@ -46,7 +48,7 @@ impl ExamplePlayback {
     fn catch_up(&mut self) {
         if let Some(next) = self.next_caption().filter(|_| self.reading <= 0.0) {
             let text: String = next.iter().map(|span| span.text.as_str()).collect();
-            self.reading = FINDING_SECONDS + text.split_whitespace().count() as f64 / WORDS_PER_SECOND;
+            self.reading = FINDING_SECONDS + word_count(&text) as f64 / WORDS_PER_SECOND;
             self.caption = next;
             self.captions_shown += 1;
         }

@@ -3,8 +3,9 @@
 
 mod example;
 mod run;
+mod source;
 
-pub use run::run_address;
+pub use source::{Source, lesson_of};
 
 use crate::figure::Figure;
 use example::ExamplePlayback;
@@ -13,36 +14,19 @@ use netsplit_draw::export::{FigureOptions, SvgFile};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::static_figure;
 use netsplit_engine::player::{Player, stop_slicing};
-use netsplit_engine::scenario::Scenario;
-use netsplit_lesson_format::Lesson;
-use netsplit_sim::{FormattedMs, Micros, When};
+use netsplit_sim::{FormattedMs, Micros};
 use netsplit_text::t;
 use run::RunPlayback;
-use std::rc::Rc;
 
-/// The longest that an animation can be, in seconds.
-pub const SECONDS_MAX: f64 = 120.0;
+/// The longest that the animation of a run can be, in seconds, and that of a lesson, in minutes.
+const SECONDS_MAX: f64 = 120.0;
+const LESSON_MINUTES_MAX: f64 = 10.0;
 /// How long the last picture stays before the animation starts again, in seconds.
 const END_SECONDS: f64 = 3.0;
 /// The page advances a run more often than an animation draws it, and its speed eases from one step to the next.
 const TICKS_PER_FRAME: u32 = 2;
 /// The least height that the status and the captions must leave for the stage, in px.
 const STAGE_HEIGHT_MIN: f64 = 120.0;
-
-/// What an animation plays.
-#[derive(Clone)]
-pub enum Source {
-    /// A run, which the story narrates.
-    Run {
-        scenario: Box<Scenario>,
-        /// The simulated time at which to begin. By default, that is where the page opens the run.
-        from: Option<Micros>,
-        /// By default, a scene plays to its end, and any other run for about twenty seconds.
-        until: Option<When>,
-    },
-    /// An example or a lesson, with its own captions.
-    Example(Rc<Lesson>),
-}
 
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum AnimationError {
@@ -51,7 +35,7 @@ pub enum AnimationError {
     Unplayable(String),
     #[error("{}", t!("the animation must end after it starts. Choose a later end"))]
     Empty,
-    /// A run has got only to this simulated time within [`SECONDS_MAX`].
+    /// A run has got only to this simulated time within the limit.
     #[error("{}", t!(
         "an animation can last at most {most} seconds, and by then this run has only reached {time}. Choose a later \
          start or an earlier end",
@@ -59,11 +43,11 @@ pub enum AnimationError {
         time = FormattedMs(*.0)
     ))]
     RunTooLong(Micros),
-    /// An example has got only to this step, counted from 1, within [`SECONDS_MAX`].
+    /// An example has got only to this step, counted from 1, within the limit.
     #[error("{}", t!(
-        "an animation can last at most {most} seconds, and by then this example has only reached step {step}. Shorten \
+        "an animation can last at most {most} minutes, and by then this example has only reached step {step}. Shorten \
          its captions, or divide it into two examples",
-        most = SECONDS_MAX,
+        most = LESSON_MINUTES_MAX,
         step = .0
     ))]
     ExampleTooLong(usize),
@@ -116,7 +100,7 @@ impl Words {
 
 impl Animation {
     /// Plays `source` once without drawing it, to learn how long it takes and how much room its words need. `figure`
-    /// and `light` say what the picture shows.
+    /// and `light` say what the picture shows. Names and sites must be part of `source`, so that its link has them too.
     ///
     /// # Errors
     /// Fails if the source can't be played, takes too long, or has captions that don't fit.
@@ -133,13 +117,15 @@ impl Animation {
         let mut rehearsal = begin(source, figure)?;
         let mut narrations: Vec<Narration> = Vec::new();
         let mut moving_frames = 0;
+        let seconds_max =
+            if matches!(source, Source::Lesson(_)) { 60.0 * LESSON_MINUTES_MAX } else { SECONDS_MAX };
         loop {
             narrations.push(words.narration(&*rehearsal));
             moving_frames += 1;
             if rehearsal.has_ended()? {
                 break;
             }
-            if moving_frames as f64 * FRAME_SECONDS + END_SECONDS > SECONDS_MAX {
+            if moving_frames as f64 * FRAME_SECONDS + END_SECONDS > seconds_max {
                 return Err(rehearsal.too_long());
             }
             advance_one_frame(&mut *rehearsal);
@@ -177,8 +163,8 @@ impl Animation {
     }
 
     /// Returns the animated SVG, once all frames have been added to `svg`. See [`AnimatedSvg::finish`].
-    pub fn finish_svg(&self, svg: AnimatedSvg, font: Option<&[u8]>, follows_scheme: bool) -> SvgFile {
-        svg.finish(&self.how, [&self.title(), &self.description], font, follows_scheme)
+    pub fn finish_svg(&self, svg: AnimatedSvg, follows_scheme: bool) -> SvgFile {
+        svg.finish(&self.how, [&self.title(), &self.description], follows_scheme)
     }
 }
 
@@ -203,7 +189,7 @@ impl Iterator for Animation {
 fn begin(source: &Source, figure: &Figure) -> Result<Box<dyn Playback>, AnimationError> {
     Ok(match source {
         Source::Run { scenario, from, until } => Box::new(RunPlayback::new(scenario, *from, *until, figure)?),
-        Source::Example(lesson) => Box::new(ExamplePlayback::new(lesson.clone(), figure)?),
+        Source::Lesson(which) => Box::new(ExamplePlayback::new(lesson_of(which)?.into(), figure)?),
     })
 }
 

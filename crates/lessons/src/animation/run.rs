@@ -17,11 +17,16 @@ const AFTERMATH_SECONDS: f64 = 8.0;
 const VIOLATION_SECONDS: f64 = 3.0;
 
 /// Returns the address at which the page plays a run from the time `from`, or else from its opening.
-pub fn run_address(scenario: &Scenario, from: Option<Micros>) -> String {
+pub fn address(scenario: &Scenario, from: Option<Micros>) -> String {
     let shown = from.map_or_default(When::after_all_events_at);
     let run = Scenario { shown, digest: None, ..scenario.clone() };
     // A scene has a short address, which says what it is.
-    let is_same = |address: &String| matches!(route::parse(address), Ok(route::Route::Lab(it)) if it.inputs == run.inputs);
+    let is_same = |address: &String| {
+        let Ok(route::Route::Lab(opened)) = route::parse(address) else { return false };
+        opened.seed == run.seed
+            && opened.inputs == run.inputs
+            && opened.settings.given().eq(run.settings.given())
+    };
     route::start_address(&run).ok().filter(is_same).unwrap_or_else(|| route::address(&run))
 }
 
@@ -45,7 +50,6 @@ impl RunPlayback {
         figure: &Figure,
     ) -> Result<Self, AnimationError> {
         let mut scenario = Scenario { digest: None, ..scenario.clone() };
-        scenario.settings.give(figure.given.iter().cloned());
         let lab = resolve::check(&scenario).map_err(unplayable)?;
         let opening = Setup::from_scenario(lab, &scenario).opening_for_reader(&scenario.inputs);
         scenario.shown = from.map_or(opening, When::after_all_events_at);
