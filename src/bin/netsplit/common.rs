@@ -5,7 +5,7 @@ use crate::extras::playground::read_protocol;
 use crate::extras::programs::load_module;
 use crate::input;
 use netsplit_catalogue::labs::find_lab;
-use netsplit_catalogue::route::{self, LessonSource, Route};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
 use netsplit_engine::lab::{Lab, MODULE_PREFIX};
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
@@ -135,10 +135,9 @@ impl Which {
         Ok(Some(*lesson))
     }
 
-    /// The address of the page that plays the example, as its text has it.
-    pub fn example_address(&self) -> Result<String, String> {
-        let (text, _) = example_text(&self.source.what)?;
-        Ok(route::lesson_source_address(&LessonSource::Text(link::encode(&text)), 0))
+    /// The example's text, as its author wrote it.
+    pub fn example_text(&self) -> Result<String, String> {
+        Ok(example_text(&self.source.what)?.0)
     }
 
     /// The two runs of the comparison that the argument links to, if it does.
