@@ -1,6 +1,7 @@
 //! Tests `netsplit render --animate`, the formats of its files, and the options that it shares with an embed.
 
 use crate::command_line::run_cli;
+use crate::render::without_font;
 use netsplit_test_support::golden_files;
 use roxmltree::{Document, Node};
 use std::path::{Path, PathBuf};
@@ -8,18 +9,18 @@ use std::path::{Path, PathBuf};
 const BLOCKED: &str = "examples/notes/figures/blocked.md";
 
 /// Returns an empty folder for one test.
-fn folder(name: &str) -> PathBuf {
+pub fn folder(name: &str) -> PathBuf {
     let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join("animation").join(name);
     let _ = std::fs::remove_dir_all(&folder);
     std::fs::create_dir_all(&folder).expect("the folder for temporary files can be written");
     folder
 }
 
-fn file_in(folder: &Path, name: &str) -> String {
+pub fn file_in(folder: &Path, name: &str) -> String {
     folder.join(name).to_string_lossy().into_owned()
 }
 
-fn rendered(arguments: &[&str]) -> String {
+pub fn rendered(arguments: &[&str]) -> String {
     let (code, output, complaint) = run_cli(&[&["render"], arguments].concat());
     assert_eq!(code, Some(0), "{complaint}");
     output
@@ -29,7 +30,7 @@ fn text_of(node: Node) -> String {
     node.descendants().filter(Node::is_text).filter_map(|it| it.text()).collect::<String>().replace('\n', "")
 }
 
-fn texts(svg: &str) -> Vec<String> {
+pub fn texts(svg: &str) -> Vec<String> {
     let document = Document::parse(svg).expect("well formed");
     document.descendants().filter(|node| node.has_tag_name("text")).map(text_of).collect()
 }
@@ -136,7 +137,8 @@ fn the_status_is_in_an_animation_unless_it_is_hidden() {
 
 #[test]
 fn an_automatic_theme_has_the_dark_themes_colours() {
-    let still = |theme| rendered(&["raft", "--at", "300ms", "--show", "both", "--theme", theme]);
+    let still =
+        |theme| without_font(&rendered(&["raft", "--at", "300ms", "--show", "both", "--theme", theme]));
     let automatic = still("auto");
     let (light, rules) = automatic.split_once("<style>").expect("it has a style sheet");
     let mut darkened = light.to_owned();

@@ -14,7 +14,13 @@ use std::sync::atomic::{AtomicU32, Ordering};
 fn figure(args: &[&str]) -> String {
     let output = netsplit(&[&["render"], args].concat());
     assert!(output.status.success(), "{}", String::from_utf8_lossy(&output.stderr));
-    String::from_utf8(output.stdout).expect("UTF-8")
+    without_font(&String::from_utf8(output.stdout).expect("UTF-8"))
+}
+
+/// Returns a figure as a program sees it that ignores the style sheet with the font.
+pub fn without_font(svg: &str) -> String {
+    let (figure, _) = svg.rsplit_once("<style>\n/* Inter").expect("it has our font");
+    format!("{figure}</svg>\n")
 }
 
 /// A scenario with a network partition, a crashed node, a paused node, a one-way cut and messages in flight.

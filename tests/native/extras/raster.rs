@@ -37,3 +37,22 @@ fn a_gif_always_moves_holds_its_end_and_is_the_same_each_time() {
     assert_eq!((decoder.width(), decoder.repeat()), (160, gif::Repeat::Infinite));
     assert!(file == gif());
 }
+
+#[test]
+fn a_character_that_no_font_has_gets_a_warning() {
+    let complaint = |name: &str, names| {
+        let file = Path::new(env!("CARGO_TARGET_TMPDIR")).join(name);
+        let options =
+            ["--until", "5ms", "--from", "0ms", "--scale", "0.5", "--width", "400", "--names", names];
+        let (code, _, complaint) = run_cli(
+            &[&["render", "raft", "--seed", "1", "-o", &file.to_string_lossy()], &options[..]].concat(),
+        );
+        assert_eq!(code, Some(0), "{complaint}");
+        complaint
+    };
+    // Unicode has no character with this number.
+    for (name, title) in [("missing.png", "\u{50000}"), ("missing.gif", "A\u{50000}")] {
+        assert!(complaint(name, title).contains("no font was found for them: \u{50000}\n"), "{name}");
+    }
+    assert_eq!(complaint("missing.png", "Zürich"), "");
+}

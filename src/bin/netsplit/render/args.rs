@@ -49,13 +49,13 @@ pub struct Args {
     ///
     /// An example shows its own captions, and other runs use the lab's sentences. A lab's ID without
     /// further options plays the scenario that the lab opens with. The animation holds its last picture for
-    /// three seconds, and then repeats. It can last up to two minutes.
+    /// three seconds, and then repeats. A run can last up to two minutes, and an example up to ten.
     #[arg(long)]
     pub animate: bool,
     /// Draw each step of an example as a slide with a caption, and save the slides in the --output folder.
     ///
     /// The slides have large text, and are 1280 by 720 pixels unless you choose another size. A question gets a
-    /// second slide with its answer.
+    /// second slide with its answer. Slides that an earlier `--steps` left in the folder are replaced or removed.
     #[arg(long, requires = "output", conflicts_with_all = ["at", "from", "until", "animate"])]
     pub steps: bool,
     /// What to draw: `stage`, `diagram` or `both` [default: `stage` for a lab, `diagram` for a log]

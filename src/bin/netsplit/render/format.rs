@@ -39,7 +39,7 @@ impl Format {
 
     pub fn encode_still(self, figure: SvgFile) -> Result<Vec<u8>, String> {
         if self == Format::Svg {
-            return Ok(figure.svg.into_bytes());
+            return Ok(figure.with_font(FONT).svg.into_bytes());
         }
         check_size("PNG", figure.size, PNG_PIXELS_MAX)?;
         png(&figure)

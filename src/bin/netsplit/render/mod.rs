@@ -4,6 +4,7 @@ mod args;
 mod format;
 #[cfg(feature = "raster")]
 mod raster;
+mod steps;
 
 pub use args::Args;
 
@@ -14,18 +15,16 @@ use args::Theme;
 use format::{FONT, Format, write_whole};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
-use netsplit_draw::breakpoints::COLUMN_MAX;
 use netsplit_draw::export::animation::AnimatedSvg;
-use netsplit_draw::export::{self, FigureContent, FigureOptions, SvgFile, markdown};
+use netsplit_draw::export::{self, FigureContent, SvgFile, markdown};
 use netsplit_draw::snippet::folder_of;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::scenario::Scenario;
 use netsplit_lesson_format::Lesson;
-use netsplit_lessons::animation::{Animation, AnimationError, Source, run_address};
-use netsplit_lessons::example::Playthrough;
+use netsplit_lessons::animation::{Animation, AnimationError, Source};
+use netsplit_lessons::example::{Playthrough, rewrite};
 use netsplit_lessons::figure::Figure;
-use netsplit_lessons::slides::SlideMaker;
 use netsplit_sim::{Micros, When};
 use std::path::Path;
 
@@ -33,7 +32,7 @@ use std::path::Path;
 pub fn render(args: &Args) -> Result<String, String> {
     let output = args.output.as_deref().filter(|path| path.as_os_str() != "-");
     if let Some(folder) = output.filter(|_| args.steps) {
-        return write_steps(args, folder);
+        return steps::write(args, folder);
     }
     let format = output.map_or(Ok(Format::Svg), Format::of)?;
     if args.theme == Theme::Auto && format != Format::Svg {
@@ -45,16 +44,13 @@ pub fn render(args: &Args) -> Result<String, String> {
         return animate(args, output, format);
     }
     let figure = themed(still(args)?, args);
-    let Some(path) = output else { return Ok(figure.svg) };
+    let Some(path) = output else { return Ok(figure.with_font(FONT).svg) };
     write_whole(path, &format.encode_still(figure)?)?;
     Ok(String::new())
 }
 
-fn themed(mut figure: SvgFile, args: &Args) -> SvgFile {
-    if args.theme == Theme::Auto {
-        export::follow_colour_scheme(&mut figure);
-    }
-    figure
+fn themed(figure: SvgFile, args: &Args) -> SvgFile {
+    if args.theme == Theme::Auto { export::follow_colour_scheme(figure) } else { figure }
 }
 
 fn still(args: &Args) -> Result<SvgFile, String> {
@@ -117,6 +113,10 @@ fn setup_of(scenario: &Scenario) -> Result<Setup, String> {
     Ok(Setup::from_scenario(resolve::check(scenario).map_err(|why| why.to_string())?, scenario))
 }
 
+fn first_setup(lesson: &Lesson) -> Result<Setup, String> {
+    Ok(netsplit_lessons::player(lesson).map_err(|why| why.to_string())?.current_branch().setup.clone())
+}
+
 fn comparison(args: &Args, runs: [Scenario; 2]) -> Result<SvgFile, String> {
     let how = args.options(FigureContent::Stage)?;
     if how.what != FigureContent::Stage || args.which.has_changes() {
@@ -137,8 +137,7 @@ fn comparison(args: &Args, runs: [Scenario; 2]) -> Result<SvgFile, String> {
 fn animate(args: &Args, output: Option<&Path>, format: Format) -> Result<String, String> {
     let how = args.animation_options()?;
     format.check_animation(&how)?;
-    let (source, mut setup, address) = source(args)?;
-    let figure = args.figure(&mut setup)?;
+    let (source, figure) = source(args)?;
     let mut animation =
         Animation::new(&source, &figure, &Highlights::default(), &how).map_err(|why| with_options(&why))?;
     let title = animation.title();
@@ -151,7 +150,7 @@ fn animate(args: &Args, output: Option<&Path>, format: Format) -> Result<String,
             svg.add(frame);
             progress::advance(1);
         }
-        let svg = animation.finish_svg(svg, Some(FONT), args.theme == Theme::Auto).svg;
+        let svg = animation.finish_svg(svg, args.theme == Theme::Auto).with_font(FONT).svg;
         if output.is_none() {
             return Ok(svg);
         }
@@ -159,7 +158,7 @@ fn animate(args: &Args, output: Option<&Path>, format: Format) -> Result<String,
     };
     let path = output.expect("only a file's name can choose GIF");
     write_whole(path, &bytes)?;
-    Ok(markdown_for(&title, path, &args.site, &address))
+    Ok(markdown_for(&title, path, &args.site, &source.address()))
 }
 
 /// Says which options choose the start and the end, if an error asks for those.
@@ -171,8 +170,8 @@ fn with_options(why: &AnimationError) -> String {
     }
 }
 
-/// Returns what to animate, the initial conditions of its run, and the address at which the page plays it.
-fn source(args: &Args) -> Result<(Source, Setup, String), String> {
+/// Returns what to animate, with every option that changes the run or its names built in, and what to show of it.
+fn source(args: &Args) -> Result<(Source, Figure), String> {
     if args.which.log_file().is_some() || args.which.comparison().is_some() {
         return Err(
             "a log or a comparison can only be drawn as a still. Leave out --animate, and write SVG or PNG"
@@ -189,7 +188,12 @@ fn source(args: &Args) -> Result<(Source, Setup, String), String> {
                     .to_owned(),
             );
         }
-        return Ok((Source::Example(lesson.into()), setup_of(&scenario)?, args.which.example_address()?));
+        let figure = args.figure(&mut first_setup(&lesson)?)?;
+        let mut text = args.which.example_text()?;
+        if args.which.has_changes() || !figure.given.is_empty() {
+            text = rewrite::with_start(&text, &lesson, &figure.given);
+        }
+        return Ok((Source::example(&text), figure));
     }
     if args.which.is_bare_lab()
         && let Ok(Route::Lab(opening)) = route::parse(&format!("#/{}", scenario.lab))
@@ -199,9 +203,9 @@ fn source(args: &Args) -> Result<(Source, Setup, String), String> {
     let from = args.from.as_deref().map(|text| parse_time("--from", text)).transpose()?;
     let end = end.map(|(option, text)| parse_time(option, text)).transpose()?.map(When::after_all_events_at);
     let until = end.or(Some(scenario.shown).filter(|shown| shown.at > 0));
-    let setup = setup_of(&scenario)?;
-    let address = run_address(&scenario, from);
-    Ok((Source::Run { scenario: Box::new(scenario), from, until }, setup, address))
+    let figure = args.figure(&mut setup_of(&scenario)?)?;
+    scenario.settings.give(figure.given.iter().cloned());
+    Ok((Source::Run { scenario: Box::new(scenario), from, until }, figure))
 }
 
 fn markdown_for(title: &str, file: &Path, site: &str, address: &str) -> String {
@@ -212,23 +216,4 @@ fn markdown_for(title: &str, file: &Path, site: &str, address: &str) -> String {
         );
     }
     markdown::picture(title, &file.to_string_lossy().replace('\\', "/"), Some(&live)) + "\n"
-}
-
-/// Writes a slide for each step, and returns the files' paths.
-fn write_steps(args: &Args, folder: &Path) -> Result<String, String> {
-    let lesson = args.which.example()?.ok_or("--steps needs an example, such as `my-example.md`")?;
-    let figure = args.figure(&mut setup_of(&args.which.scenario()?)?)?;
-    let how = args.options(FigureContent::Stage)?;
-    let how = FigureOptions { big: how.size.0 > COLUMN_MAX, ..how };
-    let mut maker = SlideMaker::new(lesson.into(), &figure, how).map_err(|why| why.to_string())?;
-    std::fs::create_dir_all(folder).map_err(|why| format!("cannot create {}: {why}", folder.display()))?;
-    let mut paths = String::new();
-    while !maker.is_finished() {
-        for (name, picture) in maker.advance() {
-            let path = folder.join(name + ".svg");
-            write_whole(&path, themed(picture, args).svg.as_bytes())?;
-            paths.extend([&*path.to_string_lossy(), "\n"]);
-        }
-    }
-    Ok(paths)
 }
