@@ -32,6 +32,7 @@ mod presenting;
 mod random_histories;
 mod real_servers;
 mod render;
+mod saved_figures;
 mod search;
 mod session_guarantees;
 mod side_by_side;
