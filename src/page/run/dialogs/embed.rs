@@ -3,6 +3,7 @@
 use super::menu;
 use super::save::{Download, SaveButton};
 use super::share_example::is_example;
+use super::switches::{NODE_SWITCHES_MAX, part_switch, switch, toggled};
 use crate::page::plugins;
 use crate::page::widgets::theme;
 use crate::platform::{self, site_files};
@@ -56,12 +57,6 @@ const FRAME_PARTS: Options = &[
 ];
 const ACTIONS: Options =
     &[("kill", msg!("Kill nodes")), ("split", msg!("Split the network")), ("work", msg!("Send requests"))];
-/// The parts whose word doesn't explain itself.
-const PART_LABELS: Options = &[
-    ("bubbles", msg!("bubbles (what clients say)")),
-    ("labels", msg!("labels (on messages)")),
-    ("routine-replies", msg!("routine-replies (to heartbeats)")),
-];
 
 /// A ready-made look, which sets the attributes `detail` and `hide`.
 struct Preset {
@@ -94,9 +89,6 @@ static PRESETS: [Preset; 3] = [
 
 /// Where the zip's folder is once it has been unpacked at the top level of a site.
 const OWN_FOLDER: &str = "/netsplit/";
-
-/// A lab with more nodes than this gets no switch for each.
-const NODE_SWITCHES_MAX: usize = 16;
 
 /// Returns a label and a URL for each embedding option. The last is the run from its start, and is the only one
 /// if the author has changed the numbers of nodes, which are in `sizes`.
@@ -295,16 +287,6 @@ fn preview(address: &str, look: &Look, home: &str) -> Html {
     }
 }
 
-fn switch(label: &str, checked: bool, onchange: Callback<Event>) -> Html {
-    html! { <label class="chip"><input type="checkbox" {checked} {onchange} />{ label.to_owned() }</label> }
-}
-
-/// Returns `words` without `word` if it is among them, and otherwise with it.
-fn toggled<'a>(words: &[&'a str], word: &'a str) -> Vec<&'a str> {
-    let others = words.iter().copied().filter(|other| *other != word);
-    others.chain((!words.contains(&word)).then_some(word)).collect()
-}
-
 /// The controls for the embed's attributes.
 #[derive(Clone)]
 struct Fields {
@@ -326,10 +308,7 @@ impl Fields {
         let offers_table = player.lab().capabilities.is_listed && !is_lesson;
         let nodes = if self.nodes.len() <= NODE_SWITCHES_MAX { &self.nodes[..] } else { &[] };
         let titles: Vec<&str> = nodes.iter().map(|(_, title)| title.as_str()).collect();
-        let part = |part: &String| match PART_LABELS.iter().find(|(word, _)| word == part) {
-            Some((_, label)) => self.listed("hide", part, tr(label)),
-            None => html! { <span lang="en">{ self.listed("hide", part, part) }</span> },
-        };
+        let part = |part: &String| part_switch(part, |label| self.listed("hide", part, label));
         let typed = |name: &'static str| {
             let fields = self.clone();
             Callback::from(move |event: Event| {

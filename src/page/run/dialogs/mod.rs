@@ -12,6 +12,7 @@ pub mod save;
 mod share;
 pub mod share_example;
 mod skew;
+mod switches;
 
 use super::experiments::ExperimentsDialog;
 use super::incident::{Place, incident_view};
