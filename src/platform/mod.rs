@@ -28,7 +28,7 @@ pub use observe::{
 };
 pub use panic::report_panics;
 pub use parent::{listen_to_parent, tell_parent};
-pub use picture::{data_address, pixels, png};
+pub use picture::{data_address, letters_without_font, pixels, png};
 pub use resources::{
     OUTDATED, has_panel_styles, load_files_with, load_panel_styles, load_script, load_style_sheet, load_text,
 };
