@@ -69,6 +69,53 @@ pageTest("an example is saved with its captions", { route: "#/", chromium: DOWNL
   assert.ok(bytes.toString() === nativeText("render", EXAMPLE, "--animate", "--theme", "dark", "--width", "400"), "they differ");
 });
 
+const HOSTED = "---\nlab: raft\nsettings: servers=3 clients=0\n---\n\n# Hosted\n\n```netsplit\ngiven n1 name=Tokyo\n```\nOur caption.\n";
+
+// Counts the pixels of a GIF's first frame that are clearly unlike those of the preview.
+const unlikePreview = (page, bytes) =>
+  page.evaluate(
+    async (data) => {
+      const gif = await createImageBitmap(new Blob([Uint8Array.from(data)]));
+      const [saved, shown] = [gif, document.querySelector(".export-preview")].map((picture) => {
+        const brush = new OffscreenCanvas(gif.width, gif.height).getContext("2d", { willReadFrequently: true });
+        brush.drawImage(picture, 0, 0, gif.width, gif.height);
+        return brush.getImageData(0, 0, gif.width, gif.height).data;
+      });
+      return saved.filter((value, index) => index % 4 === 1 && Math.abs(value - shown[index]) > 100).length;
+    },
+    [...bytes],
+  );
+
+pageTest(
+  "a hosted example has its captions, can hide a node, and its GIF has the font and the theme of its preview",
+  { route: null, theme: "dark", fresh: true, chromium: DOWNLOADS },
+  async ({ page, url }) => {
+    await page.route("**/hosted.md", (route) => route.fulfill({ body: HOSTED }));
+    await open(page, url("#/lesson?from=hosted.md"));
+    const form = await animating(page);
+    await form.getByText("Choose what it shows").click();
+    await form.getByRole("checkbox", { name: "n3" }).uncheck();
+    await form.getByRole("checkbox", { name: "Status" }).uncheck();
+    const svg = (await saved(page, form, "Save SVG")).bytes.toString();
+    assert.deepEqual(
+      [">Our caption.<", ">Tokyo<", ">n2<", ">n3<"].map((text) => svg.includes(text)),
+      [true, true, true, false],
+    );
+    const unlike = await unlikePreview(page, (await saved(page, form, "Save GIF")).bytes);
+    assert.ok(unlike < 50, `${unlike} pixels differ`);
+  },
+);
+
+pageTest("a PNG with a character that no font has comes with a warning", { route: null, fresh: true, chromium: DOWNLOADS }, async ({ page, url }) => {
+  // Unicode has no character with this number.
+  await page.route("**/hosted.md", (route) => route.fulfill({ body: HOSTED.replace("Tokyo", "Zü\u{50000}") }));
+  await open(page, url("#/lesson?from=hosted.md"));
+  await button(page, /^Share/).click();
+  await button(page, "Export…").click();
+  await saved(page, dialog(page, "Export"), "Save picture");
+  await page.getByRole("status").getByText("has no font for them (U+50000)").waitFor();
+});
+
 pageTest("a comparison is exported as one picture", { route: "#/compare?left=raft&comparison=prevote", chromium: DOWNLOADS }, async ({ page }) => {
   await button(page, /^Share/).click();
   await button(page, "Export…").click();

@@ -71,7 +71,8 @@ pageTest(
       assert.match(svg.file, new RegExp(`^raft-seed7-\\d+\\.\\d{3}s-${name}\\.svg$`));
       const text = svg.bytes.toString();
       assert.match(text, /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg"[^>]*>\n<title>Raft: .+<\/title>\n<desc>.+<\/desc>/);
-      assert.doesNotMatch(text, /<style|<script|class=|var\(|href=/);
+      assert.match(text, /@font-face/);
+      assert.doesNotMatch(text, /<script|class=|var\(|href=/);
       if (has("rsvg-convert")) {
         // Check that an independent renderer can draw the SVG.
         const { width, height } = size(execFileSync("rsvg-convert", { input: svg.bytes, maxBuffer: 1 << 26 }));

@@ -5,6 +5,7 @@ mod command;
 mod compare;
 mod embed;
 mod export;
+mod font;
 mod help;
 mod partition;
 pub mod qr;
@@ -96,9 +97,9 @@ fn open(props: &Props) -> Html {
             (t!("Export"), lazy_view("export", shown, &export::EXPORT))
         }
         Dialog::Animation => {
-            let example = props.lesson.clone().filter(|_| has_example);
-            let shown =
-                export::animation::Props { player, example, light: props.light.clone().unwrap_or_default() };
+            let light = props.light.clone().unwrap_or_default();
+            let lesson = props.lesson.clone();
+            let shown = export::animation::Props { player, lesson, light, dark: theme::is_dark() };
             (t!("Animation"), lazy_view("animation", shown, &export::animation::ANIMATION))
         }
         Dialog::Embed => {

@@ -1,22 +1,23 @@
-//! The dialog that saves a run or an example as an animated SVG or GIF.
+//! The dialog that saves a run or a lesson as an animated SVG or GIF.
 
-use super::{ExportStatus, as_sentence, field, outcome_view, saved};
+use super::{ExportStatus, as_sentence, field, outcome_view, saved, saved_pixels};
+use crate::page::run::dialogs::font::Font;
 use crate::page::run::dialogs::menu;
 use crate::page::run::dialogs::save::file_stem;
+use crate::page::run::dialogs::switches::{NODE_SWITCHES_MAX, part_switch, switch, toggled};
 use crate::platform;
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_catalogue::route::{self, Route};
 use netsplit_draw::export::animation::{AnimatedSvg, FRAME_SECONDS};
 use netsplit_draw::export::gif::Gif;
-use netsplit_draw::export::{FigureOptions, SvgFile, markdown, time};
+use netsplit_draw::export::{FigureOptions, SvgFile, in_colour_scheme, markdown, time};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::text_export::stem;
 use netsplit_engine::controls::PlayerHandle;
 use netsplit_engine::player::{Player, queries};
-use netsplit_engine::scenario::query;
-use netsplit_lessons::animation::{Animation, Source, run_address};
-use netsplit_lessons::example::{link, read_lesson};
-use netsplit_lessons::figure::Figure;
+use netsplit_lessons::animation::{Animation, Source, lesson_of};
+use netsplit_lessons::figure::{Figure, part_names};
 use netsplit_lessons::slides::PROJECTOR;
 use netsplit_sim::{Micros, When, format_decimal};
 use netsplit_text::{marked, msg, t, tr};
@@ -29,10 +30,12 @@ use yew::prelude::*;
 #[derive(Clone, PartialEq, Properties)]
 pub struct Props {
     pub player: PlayerHandle,
-    /// The address of the example to play, in place of the player's run.
-    pub example: Option<String>,
+    /// The address of the lesson or the example to play, in place of the player's run.
+    pub lesson: Option<String>,
     /// What the stage shows and hides.
     pub light: Rc<Highlights>,
+    /// Whether the page is dark, and with it the preview of the automatic theme.
+    pub dark: bool,
 }
 
 pub static ANIMATION: Lazy<fn(&Props) -> Html> =
@@ -47,6 +50,12 @@ const SIZES: [(&str, FigureOptions, f64); 3] = [
 const THEMES: [&str; 3] = [msg!("Automatic"), msg!("Light"), msg!("Dark")];
 const AUTOMATIC: usize = 0;
 const DARK: usize = 2;
+/// The parts around the stage that an animation has, each with its word for `hide` and its label.
+const FRAME_PARTS: [(&str, &str); 3] = [
+    ("status", msg!("Status")),
+    ("sentence", msg!("Captions")),
+    ("sides", msg!("Notes on a partition's sides")),
+];
 /// How much of the reader's own run is suggested, in seconds of playback before any wait for a sentence.
 const SUGGESTED_SECONDS: f64 = 15.0;
 /// How long frames are drawn before the page gets a turn, in ms.
@@ -60,6 +69,8 @@ struct Form {
     /// Simulated times in ms, as they were typed. Either can be empty.
     from: String,
     until: String,
+    /// The words for `hide`.
+    hidden: Vec<String>,
 }
 
 impl Form {
@@ -74,7 +85,7 @@ impl Form {
             (opening, branch.setup.scene.and_then(|id| player.lab().scene(id)).map(|scene| scene.until))
         };
         let until = until.filter(|until| *until > from.at).map_or_default(ms);
-        Form { size: 0, theme: AUTOMATIC, from: ms(from.at), until }
+        Form { size: 0, theme: AUTOMATIC, from: ms(from.at), until, hidden: Vec::new() }
     }
 
     fn how(&self) -> FigureOptions {
@@ -85,42 +96,66 @@ impl Form {
         // An example's steps say what they hide, and a run's story what to look at.
         let Highlights { vector_clocks, is_outline, .. } = *props.light;
         let light = Highlights { vector_clocks, is_outline, ..Highlights::default() };
-        if let Some(address) = &props.example {
-            let text = link::text_in(address).and_then(Result::ok).unwrap_or_default();
-            let lesson =
-                read_lesson(&text).map_err(|_| t!("Fix the mistakes in the text first.").to_owned())?;
-            let stem = file_stem(&lesson);
-            let live = query::without(address, "step");
-            return Ok(Plan { source: Source::Example(Rc::new(lesson)), light, stem, live });
-        }
+        let (source, stem) = match props.lesson.as_deref().map(route::parse_plain) {
+            Some(Ok(Route::Lesson { which, .. })) => {
+                let stem = file_stem(&lesson_of(&which).map_err(as_sentence)?);
+                (Source::Lesson(which), stem)
+            }
+            _ => self.run(&props.player.get())?,
+        };
+        let hide = format!("hide={}", self.hidden.join(","));
+        let figure =
+            Figure::read_look(&hide, &mut source.setup().map_err(as_sentence)?).map_err(as_sentence)?;
+        Ok(Plan { source, figure, light, stem })
+    }
+
+    /// Returns the part of the player's run that the form asks for, and the name of its file.
+    fn run(&self, player: &Player) -> Result<(Source, String), String> {
         let read = |label, text: &str| {
             Some(text.trim()).filter(|it| !it.is_empty()).map(|it| time(label, it)).transpose()
         };
         let from = read(t!("From"), &self.from)?;
         let until = read(t!("Until"), &self.until)?.map(When::after_all_events_at);
-        let player = props.player.get();
         let scenario = Box::new(queries::to_scenario(&player.timeline));
-        let live = run_address(&scenario, from);
         // An animation isn't of one instant, so its name has no time.
-        let stem = stem(&player).rsplit_once('-').map_or_default(|(run, _)| run.to_owned());
-        Ok(Plan { source: Source::Run { scenario, from, until }, light, stem, live })
+        let stem = stem(player).rsplit_once('-').map_or_default(|(run, _)| run.to_owned());
+        Ok((Source::Run { scenario, from, until }, stem))
     }
 }
 
 /// What the form asks for.
 struct Plan {
     source: Source,
+    figure: Figure,
     light: Highlights,
     /// The file's name without its extension.
     stem: String,
-    /// The address of the live run.
-    live: String,
+}
+
+/// What an author can hide, besides the [`FRAME_PARTS`].
+#[derive(Default)]
+struct Hideable {
+    parts: Vec<String>,
+    /// The name and the title of each node.
+    nodes: Vec<(String, String)>,
+}
+
+impl Hideable {
+    fn of(source: &Source) -> Option<Self> {
+        let setup = source.setup().ok()?;
+        let world = setup.lab.build(&setup.settings, setup.seed).ok()?;
+        let has_few = world.node_names().len() <= NODE_SWITCHES_MAX;
+        let nodes = world.node_names().iter().cloned().zip(world.node_titles()).filter(|_| has_few).collect();
+        Some(Hideable { parts: part_names(&setup), nodes })
+    }
 }
 
 /// A finished SVG.
 struct Preview {
     svg: String,
+    /// The data URL of the SVG in the theme of `is_dark`, which a GIF gets too.
     address: AttrValue,
+    is_dark: bool,
     seconds: f64,
     title: String,
 }
@@ -152,6 +187,9 @@ impl Job {
 fn AnimationForm(props: &Props) -> Html {
     let form = use_state(|| Form::new(&props.player.get()));
     let plan = use_memo((*form).clone(), |form| form.plan(props).map(Rc::new));
+    let hideable = use_memo((), |()| {
+        (*plan).as_ref().ok().and_then(|plan| Hideable::of(&plan.source)).unwrap_or_default()
+    });
     let preview = use_state(|| None::<Result<Rc<Preview>, String>>);
     let status = use_state(|| None::<ExportStatus>);
     let progress = use_state(|| None::<f64>);
@@ -171,10 +209,10 @@ fn AnimationForm(props: &Props) -> Html {
         let status = status.setter();
         let start_job = start_job.clone();
         let latest = job.clone();
-        use_effect_with((*form).clone(), move |form| {
+        use_effect_with(((*form).clone(), props.dark), move |(form, is_page_dark)| {
             status.set(None);
             preview.set(None);
-            spawn_local(show_preview((*plan).clone(), form.clone(), start_job(), preview));
+            spawn_local(show_preview((*plan).clone(), form.clone(), *is_page_dark, start_job(), preview));
             move || latest.borrow().cancel()
         });
     }
@@ -192,9 +230,10 @@ fn AnimationForm(props: &Props) -> Html {
         };
         let save_gif = {
             let plan = plan.clone();
-            let form = (*form).clone();
+            let preview = preview.clone();
+            let how = FigureOptions { scale: SIZES[form.size].2, dark: preview.is_dark, ..form.how() };
             let status = status.setter();
-            move |_| spawn_local(save_gif(plan.clone(), form.clone(), start_job(), status.clone()))
+            move |_| spawn_local(save_gif(plan.clone(), preview.clone(), how, start_job(), status.clone()))
         };
         let seconds = libm::round(preview.seconds);
         let kilobytes = preview.svg.len().div_ceil(1_000);
@@ -217,7 +256,8 @@ fn AnimationForm(props: &Props) -> Html {
     });
     html! {
         <div class="export-form animation-form">
-            { fields_view(&form, props.example.is_none()) }
+            { fields_view(&form, props.lesson.is_none()) }
+            { switches_view(&form, &hideable) }
             <div class="animation-preview">
                 if let Some(Ok(preview)) = &*preview {
                     <img class="export-preview" src={preview.address.clone()} alt={t!("Preview of the animation")} />
@@ -257,8 +297,26 @@ fn fields_view(form: &UseStateHandle<Form>, has_times: bool) -> Html {
     }
 }
 
+fn switches_view(form: &UseStateHandle<Form>, Hideable { parts, nodes }: &Hideable) -> Html {
+    let hidden: Vec<&str> = form.hidden.iter().map(String::as_str).collect();
+    let shown = |word: &str, label: &str| {
+        let next = toggled(&hidden, word).into_iter().map(str::to_owned).collect();
+        let next = Form { hidden: next, ..(**form).clone() };
+        let form = form.setter();
+        switch(label, !hidden.contains(&word), Callback::from(move |_: Event| form.set(next.clone())))
+    };
+    html! {
+        <details class="animation-parts">
+            <summary>{ t!("Choose what it shows") }</summary>
+            <p>{ for FRAME_PARTS.iter().map(|(word, label)| shown(word, tr(label))) }</p>
+            <p>{ for parts.iter().map(|part| part_switch(part, |label| shown(part, label))) }</p>
+            <p>{ for nodes.iter().map(|(node, title)| shown(node, title)) }</p>
+        </details>
+    }
+}
+
 fn markdown_view(preview: &Preview, plan: &Plan) -> Html {
-    let live = platform::full_address(&plan.live);
+    let live = platform::full_address(&plan.source.address());
     let text = markdown::picture(&preview.title, &format!("{}.svg", plan.stem), Some(&live));
     let select = |event: FocusEvent| event.target_unchecked_into::<HtmlInputElement>().select();
     html! {
@@ -276,11 +334,12 @@ fn markdown_view(preview: &Preview, plan: &Plan) -> Html {
 async fn show_preview(
     plan: Result<Rc<Plan>, String>,
     form: Form,
+    is_page_dark: bool,
     job: Job,
     preview: UseStateSetter<Option<Result<Rc<Preview>, String>>>,
 ) {
     let made = match plan {
-        Ok(plan) => make_svg(&plan, &form, &job).await,
+        Ok(plan) => make_svg(&plan, &form, is_page_dark, &job).await,
         Err(why) => Some(Err(why)),
     };
     if let Some(made) = made {
@@ -290,12 +349,17 @@ async fn show_preview(
 }
 
 fn begin(plan: &Plan, how: &FigureOptions) -> Result<Animation, String> {
-    Animation::new(&plan.source, &Figure::default(), &plan.light, how).map_err(as_sentence)
+    Animation::new(&plan.source, &plan.figure, &plan.light, how).map_err(as_sentence)
 }
 
 /// Returns `None` if the job is cancelled.
-async fn make_svg(plan: &Plan, form: &Form, job: &Job) -> Option<Result<Preview, String>> {
-    let font = platform::fetch_bytes(&platform::file_address("font/inter.woff2")).await;
+async fn make_svg(
+    plan: &Plan,
+    form: &Form,
+    is_page_dark: bool,
+    job: &Job,
+) -> Option<Result<Preview, String>> {
+    let font = Font::fetch().await;
     job.report(0.0).await?;
     let mut animation = match begin(plan, &form.how()) {
         Ok(animation) => animation,
@@ -311,17 +375,25 @@ async fn make_svg(plan: &Plan, form: &Form, job: &Job) -> Option<Result<Preview,
             reported = platform::now();
         }
     }
-    let svg = animation.finish_svg(svg, font.as_deref(), form.theme == AUTOMATIC).svg;
-    let address = platform::data_address(&svg).into();
-    Some(Ok(Preview { svg, address, seconds: count * FRAME_SECONDS, title: animation.title() }))
+    let svg = font.add_to(animation.finish_svg(svg, form.theme == AUTOMATIC)).svg;
+    let is_dark = form.theme == DARK || form.theme == AUTOMATIC && is_page_dark;
+    // Browsers disagree on whether a picture follows its page's theme or the system's.
+    let address = platform::data_address(&in_colour_scheme(&svg, is_dark)).into();
+    Some(Ok(Preview { svg, address, is_dark, seconds: count * FRAME_SECONDS, title: animation.title() }))
 }
 
-async fn save_gif(plan: Rc<Plan>, form: Form, job: Job, status: UseStateSetter<Option<ExportStatus>>) {
+async fn save_gif(
+    plan: Rc<Plan>,
+    preview: Rc<Preview>,
+    how: FigureOptions,
+    job: Job,
+    status: UseStateSetter<Option<ExportStatus>>,
+) {
     status.set(None);
     let name = format!("{}.gif", plan.stem);
-    let outcome = match make_gif(&plan, &form, &job).await {
+    let outcome = match make_gif(&plan, &how, &job).await {
         Ok(None) => return,
-        Ok(Some(file)) => saved(&name, &platform::save_bytes(&name, "image/gif", &file)),
+        Ok(Some(file)) => saved_pixels(&name, &platform::save_bytes(&name, "image/gif", &file), &preview.svg),
         Err(why) => ExportStatus::Failed(why),
     };
     job.progress.set(None);
@@ -329,12 +401,12 @@ async fn save_gif(plan: Rc<Plan>, form: Form, job: Job, status: UseStateSetter<O
 }
 
 /// Returns `None` if the job is cancelled.
-async fn make_gif(plan: &Plan, form: &Form, job: &Job) -> Result<Option<Vec<u8>>, String> {
+async fn make_gif(plan: &Plan, how: &FigureOptions, job: &Job) -> Result<Option<Vec<u8>>, String> {
     let refused =
         |_| t!("This browser can't draw the frames. Choose a smaller size, or save the SVG.").to_owned();
     let broken = |why: gif::EncodingError| t!("The GIF couldn't be made: {why}.", why);
-    let how = FigureOptions { scale: SIZES[form.size].2, ..form.how() };
-    let animation = begin(plan, &how)?;
+    let font = Font::fetch().await;
+    let animation = begin(plan, how)?;
     let count = animation.frame_count() as f64;
     let mut gif =
         Gif::new(((how.size.0 * how.scale) as u16, (how.size.1 * how.scale) as u16)).map_err(broken)?;
@@ -344,7 +416,7 @@ async fn make_gif(plan: &Plan, form: &Form, job: &Job) -> Result<Option<Vec<u8>>
             gif.hold();
             continue;
         }
-        let SvgFile { svg, size } = frame.svg(&how);
+        let SvgFile { svg, size } = font.add_to(frame.svg(how));
         let pixels = platform::pixels(&svg, size).await.map_err(refused)?;
         if job.report(done as f64 / count).await.is_none() {
             return Ok(None);

@@ -3,6 +3,7 @@
 pub mod animation;
 mod logs;
 
+use super::font::{Font, saved_with_warning};
 use super::menu;
 use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
@@ -50,6 +51,9 @@ fn Export(props: &Props) -> Html {
     let ask = use_state(|| FigureForm::new(props.dark));
     let status = use_state(|| None::<ExportStatus>);
     let figure = use_memo((props.clone(), (*ask).clone()), |(props, ask)| draw(props, ask));
+    let font = use_state(Font::default);
+    let fetched = font.setter();
+    use_effect_with((), move |()| spawn_local(async move { fetched.set(Font::fetch().await) }));
     let say = {
         let status = status.setter();
         use_callback((), move |new: ExportStatus, ()| status.set(Some(new)))
@@ -76,8 +80,8 @@ fn Export(props: &Props) -> Html {
     html! {
         <div class="export-form">
             { form(&ask, props.beside.is_none(), &change) }
-            if let Ok(SvgFile { svg, .. }) = &*figure {
-                <img class="export-preview" src={platform::data_address(svg)} alt={t!("Preview of the picture")} />
+            if let Ok(figure) = &*figure {
+                <img class="export-preview" src={platform::data_address(&font.add_to(figure.clone()).svg)} alt={t!("Preview of the picture")} />
             }
             <p class="buttons"><button class="btn primary" onclick={save} disabled={figure.is_err()}>{ t!("Save picture") }</button></p>
             if props.beside.is_none() { { log_export_view(&props.player, &say) } }
@@ -115,24 +119,34 @@ fn as_sentence(why: impl std::fmt::Display) -> String {
 }
 
 fn save(figure: &Result<SvgFile, String>, ask: &FigureForm, stem: &str, say: &Callback<ExportStatus>) {
-    let Ok(SvgFile { svg, size }) = figure.clone() else { return };
+    let Ok(figure) = figure.clone() else { return };
     let what = WHAT.iter().find(|(what, ..)| *what == ask.what).map_or("", |(_, name, _)| name);
     let name = format!("{stem}-{what}.{}", if ask.png { "png" } else { "svg" });
-    if !ask.png {
-        say.emit(saved(&name, &platform::save_text(&name, "image/svg+xml", &svg)));
-        return;
-    }
+    let is_png = ask.png;
     let say = say.clone();
     spawn_local(async move {
-        let saved = match platform::png(&svg, size).await {
-            Ok(blob) => saved(&name, &platform::save(&name, &blob)),
-            Err(_) => ExportStatus::Failed(
-                t!("The picture is too large for this browser. Choose a smaller scale, or save it as SVG.")
-                    .to_owned(),
-            ),
-        };
-        say.emit(saved);
+        let figure = Font::fetch().await.add_to(figure);
+        say.emit(if is_png {
+            save_png(&name, &figure).await
+        } else {
+            saved(&name, &platform::save_text(&name, "image/svg+xml", &figure.svg))
+        });
     });
+}
+
+async fn save_png(name: &str, figure: &SvgFile) -> ExportStatus {
+    match platform::png(&figure.svg, figure.size).await {
+        Ok(blob) => saved_pixels(name, &platform::save(name, &blob), &figure.svg),
+        Err(_) => ExportStatus::Failed(
+            t!("The picture is too large for this browser. Choose a smaller scale, or save it as SVG.")
+                .to_owned(),
+        ),
+    }
+}
+
+/// Like [`saved`], for a PNG or a GIF of `svg`.
+fn saved_pixels<E>(name: &str, done: &Result<(), E>, svg: &str) -> ExportStatus {
+    if done.is_ok() { ExportStatus::Done(saved_with_warning(name, svg)) } else { saved(name, done) }
 }
 
 /// Converts the result of saving a file into a status message.

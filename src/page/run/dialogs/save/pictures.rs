@@ -1,6 +1,8 @@
 //! Saves a lesson's steps as a zip of PNG files.
 
 use super::file_stem;
+use crate::page::run::dialogs::font::{Font, saved_with_warning};
+use crate::page::widgets::theme;
 use crate::platform;
 use crate::platform::site_files::CollectError;
 use gloo_timers::future::TimeoutFuture;
@@ -12,7 +14,6 @@ use netsplit_lesson_format::Lesson;
 use netsplit_lessons::figure::Figure;
 use netsplit_lessons::slides::{PROJECTOR, SlideMaker};
 use netsplit_lessons::zip::Zip;
-use netsplit_text::t;
 use std::pin::Pin;
 use std::rc::Rc;
 use wasm_bindgen::JsValue;
@@ -28,14 +29,18 @@ pub static SAVE_PICTURES: Lazy<Save> =
     lazy!(example_pictures: Save = |lesson, report| Box::pin(save(lesson, report)));
 
 async fn save(lesson: Rc<Lesson>, report: Callback<f64>) -> Result<String, CollectError> {
+    let font = Font::fetch().await;
     start_slice(platform::now);
-    let how = FigureOptions { scale: SCALE, ..PROJECTOR };
+    let how = FigureOptions { scale: SCALE, dark: theme::is_dark(), ..PROJECTOR };
     let mut maker =
         SlideMaker::new(lesson.clone(), &Figure::default(), how).map_err(|_| CollectError::Undrawable)?;
     let mut zip = Zip::default();
+    let mut letters = String::new();
     while !maker.is_finished() {
         start_slice(platform::now);
         for (name, picture) in maker.advance() {
+            letters.extend(picture.svg.chars().filter(|letter| !letter.is_ascii()));
+            let picture = font.add_to(picture);
             zip.add(&format!("{name}.png"), &png(&picture).await.map_err(|_| CollectError::Undrawable)?);
         }
         if maker.is_run_too_long() {
@@ -46,7 +51,7 @@ async fn save(lesson: Rc<Lesson>, report: Callback<f64>) -> Result<String, Colle
     }
     let name = format!("{}-pictures.zip", file_stem(&lesson));
     platform::save_bytes(&name, "application/zip", &zip.finish())?;
-    Ok(t!("Saved {name}.", name))
+    Ok(saved_with_warning(&name, &letters))
 }
 
 async fn png(picture: &SvgFile) -> Result<Vec<u8>, JsValue> {
