@@ -1,5 +1,6 @@
 // Tests giving a talk with an example that travels in a link. tests/native/presenting.rs covers the clicker's logic.
 import { readFileSync } from "node:fs";
+import { gunzipSync, inflateRawSync } from "node:zlib";
 import { DOWNLOADS, assert, open, pageTest } from "./support/lib.mjs";
 import { download } from "./support/homework.mjs";
 import { button, select, status } from "./support/lab.mjs";
@@ -8,11 +9,18 @@ import { SAVE, onDisk, unzip } from "./support/saved-file.mjs";
 const EXAMPLE = [
   "---\nlab: raft\nsettings: servers=5 clients=0\n---\n# Two down",
   "```netsplit\ngiven n1 name=Oslo\n```\nFive servers.\n\n---",
-  "```netsplit\ndo kill n1\ndo kill n2\n```\nTwo are down.\n\n---",
+  "```netsplit\ndo kill n1\ndo kill n2\nnote Only for me.\n```\nTwo are down.\n\n---",
   "```netsplit\nask Who can still lead?\n- [ ] Oslo\n- [x] n4\n- [x] n5\n```\n",
 ].join("\n\n");
 
 const at = (page, step, state) => page.waitForSelector(`[data-lesson][data-step="${step}"][data-state="${state}"]`);
+
+// Returns whether the example's note is in a saved file's lesson, and whether it is in the address that the file opens.
+function hasNotes(html) {
+  const packed = gunzipSync(Buffer.from(html.match(/id="packed".*>([^<]+)/)[1], "base64")).toString("latin1");
+  const text = inflateRawSync(Buffer.from(packed.match(/"start":"#\/lesson\?text=([\w-]+)/)[1], "base64url").subarray(1));
+  return [packed, text].map((part) => part.includes("Only for me."));
+}
 
 function drop(text) {
   const dataTransfer = new DataTransfer();
@@ -33,6 +41,12 @@ pageTest(
     assert.deepEqual(Object.keys(pictures), ["step-01.png", "step-02.png", "step-03.png", "step-03_answer.png"]);
     const link = await page.getByLabel("Link to the example").inputValue();
     const html = (await download(page, SAVE)).buffer.toString();
+    await page.getByRole("checkbox", { name: /^Include the speaker notes/ }).check();
+    const withNotes = (await download(page, SAVE)).buffer.toString();
+    assert.deepEqual([html, withNotes].map(hasNotes), [
+      [false, false],
+      [true, true],
+    ]);
 
     await page.goto(link.slice(0, -9));
     await page.getByRole("alert").getByText("Copy the whole link again").waitFor();

@@ -6,7 +6,10 @@ mod pictures;
 use crate::page::widgets::error_text::reload_button;
 use crate::platform::site_files::CollectError;
 use netsplit_catalogue::lazy::{Lazy, is_outdated, lazy};
+use netsplit_catalogue::lessons;
+use netsplit_catalogue::route::{self, Route};
 use netsplit_lesson_format::Lesson;
+use netsplit_lessons::example::rewrite::has_notes;
 use netsplit_text::t;
 use std::pin::Pin;
 use std::rc::Rc;
@@ -28,10 +31,27 @@ pub enum Download {
     Folder { labs: Vec<&'static str>, translations: Vec<&'static str>, page: String },
 }
 
-/// Saves a download, reporting its progress from 0 to 1. Resolves to a sentence about the result.
-type Save = fn(Download, Callback<f64>) -> Pin<Box<dyn Future<Output = Result<String, CollectError>>>>;
+impl Download {
+    fn has_notes(&self) -> bool {
+        match self {
+            Download::Example(_, lesson) => has_notes(lesson),
+            Download::SingleFile(address) => match route::parse_plain(address) {
+                Ok(Route::Lesson { which, .. }) => {
+                    lessons::of(&which).is_some_and(|lesson| has_notes(&lesson))
+                }
+                _ => false,
+            },
+            Download::Pictures(_) | Download::Folder { .. } => false,
+        }
+    }
+}
 
-static SAVE: Lazy<Save> = lazy!(save: Save = |download, report| Box::pin(pack::save(download, report)));
+/// Saves a download, reporting its progress from 0 to 1. Resolves to a sentence about the result.
+/// The flag says whether a lesson keeps its speaker notes.
+type Save = fn(Download, bool, Callback<f64>) -> Pin<Box<dyn Future<Output = Result<String, CollectError>>>>;
+
+static SAVE: Lazy<Save> =
+    lazy!(save: Save = |download, with_notes, report| Box::pin(pack::save(download, with_notes, report)));
 
 type Estimate = fn(Download) -> Pin<Box<dyn Future<Output = Option<String>>>>;
 
@@ -67,6 +87,9 @@ pub struct Props {
 pub fn SaveButton(props: &Props) -> Html {
     let status = use_state_eq(|| Status::Idle);
     let size = use_state(String::new);
+    let has_notes = *use_memo(props.download.clone(), Download::has_notes);
+    let notes = use_state(|| false);
+    let with_notes = *notes;
     let has_program = !matches!(props.download, Download::Pictures(_));
     // Typing a caption changes the download too, but only other labs and languages change its size.
     let chosen = match &props.download {
@@ -85,7 +108,7 @@ pub fn SaveButton(props: &Props) -> Html {
     let onclick = Callback::from(move |_: MouseEvent| {
         // Disabling the button instead would take the keyboard's focus away.
         if !is_busy {
-            spawn_local(run(download.clone(), setter.clone(), onsaved.clone()));
+            spawn_local(run(download.clone(), with_notes, setter.clone(), onsaved.clone()));
         }
     });
     let text = match &*status {
@@ -103,6 +126,12 @@ pub fn SaveButton(props: &Props) -> Html {
                     <progress max="100" value={percent.map(|done| done.to_string())} aria-label={t!("Packing the file…")} />
                 }
             </div>
+            if has_notes {
+                <label class="check">
+                    <input type="checkbox" checked={with_notes} onchange={move |_| notes.set(!with_notes)} />
+                    { t!("Include the speaker notes. Anyone with the file can then read them.") }
+                </label>
+            }
             if has_program && !cfg!(feature = "code-splitting") {
                 <p class="caution">
                     { t!("This is a development build, so its files are large and slow to open. For files of 2 to 3 MB, start Netsplit with:") }
@@ -122,12 +151,12 @@ async fn show_size(download: Download, size: UseStateSetter<String>) {
     }
 }
 
-async fn run(download: Download, status: UseStateSetter<Status>, onsaved: Callback<()>) {
+async fn run(download: Download, with_notes: bool, status: UseStateSetter<Status>, onsaved: Callback<()>) {
     status.set(Status::Packing(None));
     let progress = status.clone();
     let report = Callback::from(move |done: f64| progress.set(Status::Packing(Some((done * 100.0) as u32))));
     let result = match SAVE.load().await {
-        Ok(save) => save(download, report).await,
+        Ok(save) => save(download, with_notes, report).await,
         Err(_) => Err(CollectError::Unreachable),
     };
     let result = match result {

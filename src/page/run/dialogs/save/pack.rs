@@ -7,7 +7,8 @@ use crate::platform::site_files::{self, CollectError};
 use gloo_timers::future::TimeoutFuture;
 use netsplit_catalogue::route::{self, LessonSource, Route};
 use netsplit_catalogue::{labs, languages, lessons};
-use netsplit_lesson_format::Lesson;
+use netsplit_lesson_format::{Action, Lesson};
+use netsplit_lessons::example::{link, rewrite};
 use netsplit_lessons::zip::Zip;
 use netsplit_text::{spoken, t};
 use serde_json::json;
@@ -16,13 +17,17 @@ use yew::Callback;
 /// How long zipping can keep the page from drawing, in ms.
 const SLICE: f64 = 100.0;
 
-pub async fn save(download: Download, report: Callback<f64>) -> Result<String, CollectError> {
+pub async fn save(
+    download: Download,
+    with_notes: bool,
+    report: Callback<f64>,
+) -> Result<String, CollectError> {
     let (name, bytes) = match download {
-        Download::SingleFile(address) => save_single_file(&address).await?,
+        Download::SingleFile(address) => save_single_file(&address, with_notes).await?,
         Download::Example(payload, lesson) => {
             let which = LessonSource::Text(payload);
             lessons::keep(&which, (*lesson).clone());
-            save_single_file(&(route::lesson_source_address(&which, 0) + "&present=on")).await?
+            save_single_file(&(route::lesson_source_address(&which, 0) + "&present=on"), with_notes).await?
         }
         Download::Pictures(lesson) => {
             let save = SAVE_PICTURES.load().await.map_err(|_| CollectError::Unreachable)?;
@@ -42,7 +47,7 @@ pub async fn estimate(download: Download) -> Option<String> {
     let own_language = vec![spoken().code];
     let (labs, translations, has_lessons) = match download {
         Download::SingleFile(address) => {
-            let contents = Contents::of(&address)?;
+            let contents = Contents::of(&address, false)?;
             (contents.labs, own_language, !contents.lesson.is_empty())
         }
         Download::Example(_, lesson) => {
@@ -65,6 +70,8 @@ pub async fn estimate(download: Download) -> Option<String> {
 /// What a single file holds.
 #[derive(Default)]
 struct Contents {
+    /// The address at which the file opens.
+    start: String,
     /// The part of the file's name that tells it from others.
     name: String,
     labs: Vec<&'static str>,
@@ -75,21 +82,34 @@ struct Contents {
 }
 
 impl Contents {
-    fn of(address: &str) -> Option<Self> {
+    fn of(address: &str, with_notes: bool) -> Option<Self> {
+        let mut start = address.to_owned();
         let id = |lab: &str| Some(labs::card_of(labs::find(lab)?).id);
         Some(match route::parse(address).ok()? {
             Route::Lab(run) => {
                 let own = id(&run.lab)?;
                 let compared = labs::find(&run.lab)?.about.comparisons.iter().filter_map(|one| one.with);
                 let labs = std::iter::once(own).chain(compared).collect();
-                Contents { name: own.to_owned(), labs, ..Contents::default() }
+                Contents { start, name: own.to_owned(), labs, ..Contents::default() }
             }
             Route::Compare(runs) => {
                 let labs = vec![id(&runs[0].lab)?, id(&runs[1].lab)?];
-                Contents { name: labs.join("-vs-"), labs, ..Contents::default() }
+                Contents { start, name: labs.join("-vs-"), labs, ..Contents::default() }
             }
-            Route::Lesson { which, .. } => {
-                let lesson = lessons::of(&which)?;
+            Route::Lesson { mut which, .. } => {
+                let mut lesson = lessons::of(&which)?;
+                if !with_notes {
+                    // An example's address holds its text, and so its notes too.
+                    if let LessonSource::Text(payload) = &mut which {
+                        let cleaned =
+                            link::encode(&rewrite::without_notes(&link::decode(payload).ok()?, &lesson));
+                        start = start.replace(&**payload, &cleaned);
+                        *payload = cleaned;
+                    }
+                    for step in &mut lesson.steps {
+                        step.moves.retain(|one| !matches!(one.what, Action::Note(_)));
+                    }
+                }
                 let lab = id(&lesson.lab)?;
                 let name = match &which {
                     LessonSource::Ours(id) => format!("lesson-{id}"),
@@ -97,6 +117,7 @@ impl Contents {
                     LessonSource::Text(_) => file_stem(&lesson),
                 };
                 Contents {
+                    start,
                     name,
                     labs: vec![lab],
                     lesson: postcard::to_vec(&lesson).ok()?,
@@ -112,12 +133,12 @@ impl Contents {
 }
 
 /// Returns the file's name and its size in bytes.
-async fn save_single_file(address: &str) -> Result<(String, f64), CollectError> {
-    let Contents { name, labs, lesson, lesson_pages } =
-        Contents::of(address).ok_or(CollectError::Unreadable)?;
+async fn save_single_file(address: &str, with_notes: bool) -> Result<(String, f64), CollectError> {
+    let Contents { start, name, labs, lesson, lesson_pages } =
+        Contents::of(address, with_notes).ok_or(CollectError::Unreadable)?;
     let pages = labs.iter().chain(&["m", "compare"]).map(|page| format!("#/{page}")).chain(lesson_pages);
     let order = json!({
-        "start": address,
+        "start": start,
         "site": platform::full_address(""),
         "pages": pages.collect::<Vec<_>>(),
         "labs": labs,
