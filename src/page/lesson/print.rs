@@ -2,6 +2,7 @@
 //! The answers are on separate pages so that they can be withheld.
 
 use super::card::answer_letter;
+use super::rich_text::{direction, in_direction};
 use crate::page::run::dialogs::qr::qr_code_svg;
 use crate::page::widgets::icons::logo;
 use crate::page::widgets::markup::markup_view;
@@ -381,9 +382,9 @@ fn texts(sheet: &Sheet<Figure>) -> Vec<String> {
 
 fn block_view(block: &Said) -> Html {
     match block {
-        Said::Paragraph(words) => html! { <p>{ line(words) }</p> },
+        Said::Paragraph(words) => html! { <p dir={direction(words)}>{ line(words) }</p> },
         Said::List(items) => {
-            html! { <ul>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ul> }
+            html! { <ul dir={direction(&items.concat())}>{ for items.iter().map(|item| html! { <li>{ line(item) }</li> }) }</ul> }
         }
         Said::Code(text) => html! { <pre>{ text }</pre> },
     }
@@ -402,5 +403,5 @@ fn line(pieces: &[Speech]) -> Html {
         Speech::Link { target, text } => html! { <a key={i} href={target.clone()}>{ text }</a> },
         Speech::Node(name) => html! { <b key={i}>{ name }</b> },
     };
-    html! { <>{ for pieces.iter().enumerate().map(piece) }</> }
+    in_direction(pieces, html! { <>{ for pieces.iter().enumerate().map(piece) }</> })
 }
