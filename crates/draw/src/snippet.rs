@@ -34,10 +34,17 @@ impl Look {
         self.attributes.iter().find(|(known, _)| *known == name).map_or("", |(_, value)| value.as_str())
     }
 
-    /// Returns the height of an `<iframe>`, in CSS pixels.
-    pub fn height(&self) -> u32 {
+    /// Returns the height of an `<iframe>` that shows `address`, in CSS pixels. `usualHeight` in `heights.js` agrees.
+    pub fn height(&self, address: &str) -> u32 {
         let has_panel = ["pseudocode", "survival"].iter().any(|name| self.attribute(name) == "on");
-        self.attribute("height").parse().unwrap_or(if has_panel { 684 } else { 452 })
+        let usual = match (address.starts_with("#/lesson"), has_panel) {
+            _ if self.attribute("slide") == "on" => 560,
+            (false, false) => 452,
+            (true, false) => 560,
+            (false, true) => 684,
+            (true, true) => 792,
+        };
+        self.attribute("height").parse().unwrap_or(usual)
     }
 }
 
@@ -61,7 +68,7 @@ pub fn snippet(form: Form, address: &str, look: &Look, home: &str) -> String {
             let title = escaped(&look.title);
             format!(
                 "<iframe src=\"{source}\" title=\"{title}\" width=\"100%\" height=\"{}\" frameborder=\"0\" loading=\"lazy\"></iframe>",
-                look.height()
+                look.height(address)
             )
         }
     }
@@ -97,7 +104,7 @@ pub fn example_page(address: &str, look: &Look, advice: &str) -> String {
 pub fn frame_address(address: &str, look: &Look, home: &str) -> String {
     const ESCAPES: [(char, &str); 5] = [('%', "%25"), ('&', "%26"), ('#', "%23"), ('+', "%2B"), (' ', "+")];
     let language = (look.language != "en").then(|| ("lang", look.language.to_owned()));
-    let wishes = look.attributes.iter().filter(|(name, _)| *name != "height").cloned().chain(language);
+    let wishes = look.attributes.iter().cloned().chain(language);
     let query = wishes.fold(String::new(), |text, (name, value)| {
         let value = ESCAPES.into_iter().fold(value, |value, (from, to)| value.replace(from, to));
         format!("{text}&{name}={value}")
@@ -109,6 +116,15 @@ pub fn frame_address(address: &str, look: &Look, home: &str) -> String {
 pub fn folder_of(home: &str) -> &str {
     let page = home.split(['#', '?']).next().unwrap_or_default();
     page.strip_suffix("index.html").unwrap_or(page)
+}
+
+/// Returns the address of Netsplit's folder that an author means by `typed`, such as `my-book/netsplit`.
+pub fn typed_folder(typed: &str) -> String {
+    let typed = typed.trim();
+    let folder = folder_of(typed.strip_suffix("netsplit.js").unwrap_or(typed));
+    let start = if folder.contains("//") || folder.starts_with(['/', '.']) { "" } else { "/" };
+    let end = if folder.is_empty() || folder.ends_with('/') { "" } else { "/" };
+    format!("{start}{folder}{end}")
 }
 
 /// Returns a picture of the lab and a link to it, as a fallback for feed readers, printouts and pages without
@@ -156,8 +172,11 @@ fn from_root(path: &str, home: &str) -> String {
     if path.starts_with('/') {
         return path.to_owned();
     }
-    let folder = home.splitn(4, '/').nth(3).unwrap_or_default();
-    format!("/{folder}{path}")
+    let folder = match home.split_once("//") {
+        Some((_, host_and_path)) => host_and_path.find('/').map_or("/", |at| &host_and_path[at..]),
+        None => home,
+    };
+    format!("{folder}{path}")
 }
 
 #[cfg(test)]
@@ -213,7 +232,31 @@ mod tests {
         assert!(element.contains(r#"names="R&amp;D #2, &quot;C++&quot;""#), "{element}");
         assert!(!element.contains("<img"), "{element}");
         let frame = frame_address("#/beacon", &figure, HOME);
-        assert_eq!(frame, "https://example.org/netsplit/?embed&names=R%26D+%232,+\"C%2B%2B\"#/beacon");
+        assert_eq!(
+            frame,
+            "https://example.org/netsplit/?embed&names=R%26D+%232,+\"C%2B%2B\"&height=300#/beacon"
+        );
+    }
+
+    #[test]
+    fn a_frame_is_as_high_as_its_content_unless_the_author_chooses() {
+        let frame = |address, attributes| snippet(Form::Frame, address, &look(attributes), HOME);
+        assert!(frame("#/lesson/minority", &[]).contains(r#"height="560""#));
+        let chosen = frame("#/beacon", &[("height", "600")]);
+        assert!(chosen.contains("?embed&amp;height=600#") && chosen.contains(r#"height="600""#), "{chosen}");
+    }
+
+    #[test]
+    fn every_address_in_the_code_has_the_authors_sub_path() {
+        for typed in ["book/lib/netsplit", " /book/lib/netsplit/ ", "/book/lib/netsplit/netsplit.js"] {
+            assert_eq!(typed_folder(typed), "/book/lib/netsplit/");
+        }
+        assert_eq!(
+            ["https://a.example/x", "../x", ""].map(typed_folder),
+            ["https://a.example/x/", "../x/", "/"]
+        );
+        let code = snippet(Form::Element, "#/lesson?from=mine.md", &look(&[]), "/book/lib/netsplit/");
+        assert_eq!(code.matches("=\"/book/lib/netsplit/").count(), 4, "{code}");
     }
 
     #[test]

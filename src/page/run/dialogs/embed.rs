@@ -10,7 +10,7 @@ use crate::platform::{self, site_files};
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::{labs, languages, route};
 use netsplit_draw::export::markdown::is_public;
-use netsplit_draw::snippet::{Form, Look, example_page, folder_of, frame_address, snippet};
+use netsplit_draw::snippet::{Form, Look, example_page, folder_of, frame_address, snippet, typed_folder};
 use netsplit_engine::controls::PlayerHandle;
 use netsplit_engine::controls::resizing::resizing;
 use netsplit_engine::extras::Extra;
@@ -163,6 +163,7 @@ fn EmbedCodeForm(props: &Props) -> Html {
     let what = use_state(|| if is_plain { usize::MAX } else { 0 });
     let form = use_state(|| 0_usize);
     let host = use_state(|| 0_usize);
+    let own_folder = use_state(|| OWN_FOLDER.to_owned());
     let attributes = use_state(Vec::<(&str, String)>::new);
     let copied = use_state(String::new);
     let is_ready = use_resources();
@@ -186,7 +187,7 @@ fn EmbedCodeForm(props: &Props) -> Html {
         still: (lab.capabilities.is_listed && is_usual_run(address, lab.about.id)).then_some(lab.about.id),
     };
     let home = platform::full_address("");
-    let places = hosts(&home);
+    let places = hosts(&home, &own_folder);
     let own_site = places.len() - 1;
     let (_, folder) = &places[*host];
     let text = snippet(FORMS[*form].0, address, &look, folder);
@@ -212,7 +213,7 @@ fn EmbedCodeForm(props: &Props) -> Html {
     let labels = places.iter().map(|(label, _)| *label).collect();
     let hosts = menu(t!("Netsplit's files are"), labels, *host, chooser(&host));
     // A release might lack what this page has, and the preview should say so.
-    let previewed = if folder == OWN_FOLDER { &home } else { folder };
+    let previewed = if *host == own_site { &home } else { folder };
     let source = html! { <>
         { menu(t!("Content"), contents, content, chooser(&what)) }
         { menu(t!("Format"), forms, *form, chooser(&form)) }
@@ -226,9 +227,10 @@ fn EmbedCodeForm(props: &Props) -> Html {
                 if site_files::are_available() { <FolderForm lab={labs::card_of(lab).id} {page} onsaved={chooser(&host).reform(move |()| own_site)} /> }
             </div>
             <div class="share-form embed-code">
+                if *host == own_site { { folder_field(&own_folder) } }
                 <p class="buttons">
                     <button class="btn primary" onclick={copy}>{ t!("Copy") }</button>
-                    <span class="hint">{ advice(folder) }</span>
+                    <span class="hint">{ advice(folder, *host == own_site) }</span>
                     <span class="hint" role="status">{ if *copied == text { t!("Copied.") } else { "" } }</span>
                 </p>
                 <textarea class="field mono" rows="7" readonly={true} aria-label={t!("HTML code")} value={text.clone()} onfocus={select} />
@@ -238,12 +240,23 @@ fn EmbedCodeForm(props: &Props) -> Html {
 }
 
 /// Returns the folders from which readers can get Netsplit's files, each with its label. The author's own is the last.
-fn hosts(home: &str) -> Vec<(&'static str, String)> {
+fn hosts(home: &str, own_folder: &str) -> Vec<(&'static str, String)> {
     let release = platform::meta_content("netsplit-release").map(|release| {
         (t!("On this site, in a version that won't change"), format!("{}{release}/", folder_of(home)))
     });
-    let others = [(t!("On this site"), home.to_owned()), (t!("On your site"), OWN_FOLDER.to_owned())];
+    let others = [(t!("On this site"), home.to_owned()), (t!("On your site"), typed_folder(own_folder))];
     release.into_iter().chain(others).collect()
+}
+
+fn folder_field(folder: &UseStateHandle<String>) -> Html {
+    let typed = folder.setter();
+    let oninput =
+        move |event: InputEvent| typed.set(event.target_unchecked_into::<HtmlInputElement>().value());
+    html! {
+        <label class="line">{ t!("Path of the folder on your site") }
+            <input class="field mono" autocomplete="off" autocapitalize="off" spellcheck="false" value={(**folder).clone()} {oninput} />
+        </label>
+    }
 }
 
 fn zip_page(address: &str, look: &Look) -> String {
@@ -256,9 +269,11 @@ fn zip_page(address: &str, look: &Look) -> String {
     )
 }
 
-fn advice(home: &str) -> &'static str {
+fn advice(home: &str, is_own: bool) -> &'static str {
     if home == OWN_FOLDER {
         t!("Unpack the zip at the top level of your site, and paste this code into any page.")
+    } else if is_own {
+        t!("Put the zip's folder at this path, and paste this code into any page.")
     } else if !is_public(home) {
         t!(
             "This code points to your own computer, which readers can't reach. Download the zip first, and the code will point to its folder."
@@ -282,7 +297,7 @@ fn preview(address: &str, look: &Look, home: &str) -> Html {
     // The key replaces the frame, since a new address in the old one would add to the browser's history.
     html! {
         <div class="embed-preview">
-            <iframe key={src.clone()} src={src.clone()} title={t!("Preview")} height={look.height().to_string()} />
+            <iframe key={src.clone()} src={src.clone()} title={t!("Preview")} height={look.height(address).to_string()} />
         </div>
     }
 }
