@@ -62,6 +62,10 @@ pageTest("the dialog writes a run in words unless the reader has acted, and resi
   await form.getByRole("checkbox", { name: "n5" }).waitFor({ state: "detached" });
   assert.match(await code(), /<netsplit-lab lab="raft" seed="7" servers="3">\s*<a /);
 
+  await form.getByRole("combobox", { name: "Netsplit's files are" }).selectOption("On your site");
+  await form.getByRole("textbox", { name: /^Path of the folder/ }).fill("my-book/netsplit");
+  assert.match(await code(), /src="\/my-book\/netsplit\/netsplit.js".*href="\/my-book\/netsplit\/#/s);
+
   await form.getByRole("button", { name: "Close" }).click();
   await button(await select(page, "n1"), "Kill").click();
   await fromMenu(page, "Embed");
@@ -69,7 +73,7 @@ pageTest("the dialog writes a run in words unless the reader has acted, and resi
 });
 
 pageTest(
-  "a figure from the dialog runs from a download of at most 15 files and 2.5 MB",
+  "a figure from the dialog runs from a download of at most 17 files and 2.5 MB",
   { ...OPTIONS, still: true, problems: /`paxos` isn't in/ },
   async ({ page }) => {
     const form = await openDialog(page);
@@ -94,10 +98,11 @@ pageTest(
     });
     const size = files.reduce((sum, [, bytes]) => sum + bytes.length, 0);
     const list = files.map(([path, bytes]) => `${path} ${bytes.length}`).join("\n");
-    assert.ok(files.length <= 15 && size <= 2_500_000, `${files.length} files, ${size} bytes. static/scripts/save/folder.js decides what goes in:\n${list}`);
+    assert.ok(files.length <= 17 && size <= 2_500_000, `${files.length} files, ${size} bytes. static/scripts/save/folder.js decides what goes in:\n${list}`);
     assert.doesNotMatch(list, /\.md /);
     const [, element] = files.find(([path]) => path === "netsplit/netsplit.js");
-    assert.ok(!String(element).includes("-narrow"), "the element asks for narrow placeholders, which the folder lacks");
+    assert.ok(String(element).includes("-narrow"), "a phone gets the wide placeholder");
+    assert.match(list, /raft-narrow-light\.svg.*\n.*raft-narrow-dark\.svg/);
 
     const figures = `${code.slice(code.indexOf("<netsplit-lab")).replace(" ", ' id="figure" ')}
     <netsplit-lab id="lesson" lesson="leader-election"></netsplit-lab>

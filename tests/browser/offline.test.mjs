@@ -56,7 +56,7 @@ const missingFromCore = (page) =>
     const { parts } = await import(new URL(module.replace(/\.js$/, "-modules.js"), document.baseURI));
     const modules = [...parts].flatMap(([part, files]) => (isExtra(part) ? [] : files.map((file) => module.replace(/\.js$/, `-${file}.wasm`))));
     const { hashes } = await (await fetch("files.json")).json();
-    const others = Object.keys(hashes).filter((path) => !isExtra(path) && !/^index\.html$|-narrow-/.test(path));
+    const others = Object.keys(hashes).filter((path) => !isExtra(path) && path !== "index.html");
     const paths = [...new Set([...modules, ...others])];
     const found = await Promise.all(paths.map((path) => globalThis.caches.match(path, { ignoreVary: true })));
     return paths.filter((_, index) => !found[index]);

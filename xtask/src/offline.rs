@@ -17,7 +17,7 @@ const NAMES: &str = "<meta name=\"netsplit\" data-module=";
 /// Writes the service worker for `dist` and stamps the version into the page and the chapters' script.
 pub fn write(dist: &Path) -> Outcome {
     let _ = std::fs::remove_file(dist.join(WORKER));
-    let version = version(&files(dist)?);
+    let version = version(&site_files::hashed(dist)?);
     let page = dist.join(PAGE.0);
     let text = String::from_utf8_lossy(&read(&page)?)
         .replace(NAMES, &format!("<meta name=\"netsplit\" data-offline=\"{version}\" data-module="));
@@ -28,7 +28,7 @@ pub fn write(dist: &Path) -> Outcome {
     if script.exists() {
         crate::files::write(&script, stamped(read_text(&script)?))?;
     }
-    let list: Vec<String> = files(dist)?.iter().map(listed).collect();
+    let list: Vec<String> = site_files::hashed(dist)?.iter().map(listed).collect();
     let worker = stamped(read_text(&root().join("static/scripts").join(WORKER))?)
         .replace("const FILES = {};", &format!("const FILES = {{{}}};", list.join(",")));
     crate::files::write(&dist.join(WORKER), &worker)
@@ -49,14 +49,6 @@ fn version(files: &[Hashed]) -> String {
 fn listed((path, hash): &Hashed) -> String {
     let path = if path == PAGE.0 { PAGE.1 } else { path };
     format!("\n  \"{path}\": \"{}\"", integrity(hash))
-}
-
-/// Returns the files to cache with their hashes, sorted by path.
-fn files(dist: &Path) -> Outcome<Vec<Hashed>> {
-    let mut found = site_files::hashed(dist)?;
-    // Only host pages use the narrow figures. The others go into the zip that *Embed* offers.
-    found.retain(|(path, _)| !(path.starts_with("figures/") && path.contains("-narrow")));
-    Ok(found)
 }
 
 #[cfg(test)]

@@ -8,6 +8,7 @@ import { checksumOf, gzip } from "./gzip.js";
 
 // The controls wait for this (src/platform/resources.rs).
 const PANEL_STYLES = "panels.css";
+const PLACEHOLDERS = ["light", "dark", "narrow-light", "narrow-dark"];
 const READER = "packs.js";
 // The scripts that are joined into the reader.
 const JOINED = ["words.js", "save/runtime.js", `save/${READER}`];
@@ -33,8 +34,7 @@ export async function makeFolder(site, parts, order, compiled, collect) {
    * @param {string[]} [only]
    */
   const files = (ids, only) => contents(site, parts, { ...order, labs: ids, hasLessons: true, isFolder: true }, only);
-  // To keep the folder small, narrow embeds show the wide placeholder too.
-  const pictures = labs.flatMap((id) => [`figures/${id}-light.svg`, `figures/${id}-dark.svg`]).filter((path) => path in site.hashes);
+  const pictures = labs.flatMap((id) => PLACEHOLDERS.map((kind) => `figures/${id}-${kind}.svg`)).filter((path) => path in site.hashes);
   // The playground loads its editor and examples by itself. A site generator would take Markdown for a page.
   const loose = files(labs).filter((path) => path.startsWith("playground/") && !path.endsWith(".md"));
   // Readers get the first pack to see a lab, and the second only to use its lessons and tools. Each further lab has its own.
@@ -95,10 +95,7 @@ async function scripts(site, labs, collect) {
   const [[, licence]] = await collect(["font/OFL.txt"]);
   found.set("font/load.js", `/* The licence of the font, which is in a pack:\n\n${asText(licence)}*/\n${found.get("font/load.js")}`);
   const withPictures = labs.filter((id) => id in site.folders).join(" ");
-  const element = withNamedPage(found.get("netsplit.js"))
-    .replace(site.module, READER)
-    .replace(Object.keys(site.folders).join(" "), withPictures)
-    .replace('"-narrow"', '""');
+  const element = withNamedPage(found.get("netsplit.js")).replace(site.module, READER).replace(Object.keys(site.folders).join(" "), withPictures);
   found.set("netsplit.js", element);
   return found;
 }
