@@ -5,7 +5,8 @@
 //
 // All labs on a page share one WebAssembly module, which loads when the first lab starts. A lab starts when it scrolls into view or, on
 // touch devices that can show its poster and in data-saver mode, when the reader asks.
-// It is suspended while out of view and frees its resources when removed.
+// On a computer, those without a poster start in the background after the first one, so that they can be printed.
+// A lab is suspended while out of view and frees its resources when removed.
 
 // The build puts these files' text here (xtask/src/modules.rs), so all of them share one set of top-level names.
 import { CRASH_EVENTS, crashIn } from "./crash.js";
@@ -280,6 +281,8 @@ const FRAME = sheet(`
     :host { break-inside: avoid; }
     .frame { --netsplit-paper: initial; --netsplit-ink: initial; --netsplit-accent: initial; }
     .begin, .words, .app:not(.drawn), .frame:has(.drawn) .still, .still:has(slot[data-filled]) > :not(slot) { display: none; }
+    /* A lab that has started might not have drawn anything yet. */
+    .frame:not(:has(.drawn)) .still { display: block; }
     .still:not(:has(img[src])) .fallback, .fallback[data-filled] { display: block; padding: 16px; }
     .still img.ours { height: 100%; }
     ::slotted(img) { max-width: 100%; }
@@ -387,6 +390,9 @@ async function pauseInScrolling() {
 }
 const DARK = matchMedia("(prefers-color-scheme: dark)");
 let isPrinting = false;
+// The pause before a lab starts in the background, in ms.
+const STILL_PAUSE = 300;
+let isDrawingStills = false;
 
 /** @implements {PublishedLab} */
 class NetsplitLab extends HTMLElement {
@@ -671,14 +677,33 @@ class NetsplitLab extends HTMLElement {
     }
   }
 
-  // The browser doesn't wait for downloads, so a lab that has never been in view starts in time only if its files are already here.
+  // The browser doesn't wait for downloads, so a lab that hasn't started prints its poster. If it has none, it might still start in time.
   #prepareForPaper() {
     const hasFallback = [...this.childNodes].some((child) => (child instanceof Element ? !child.matches("script") : child.textContent?.trim()));
     this.#fallback.toggleAttribute("data-filled", hasFallback);
     // A slot shows its own text only if nothing is assigned to it, not even white space.
     this.#fallback.name = hasFallback ? "" : "none";
     this.#fallback.textContent = say("This figure hadn't loaded yet. Print the page again to include it.", this.#language());
-    this.#open().catch(() => {});
+    if (this.#needsStill()) this.#open().catch(() => {});
+  }
+
+  // Returns whether the lab would leave a gap on paper.
+  #needsStill() {
+    return !this.#opening && !this.hasAttribute("protocol") && this.#poster() === "" && this.getClientRects().length > 0;
+  }
+
+  // Starts the labs that would leave a gap on paper, one at a time. Each draws its first frame, and then rests until it is in view.
+  static async #drawStills() {
+    if (isDrawingStills || isSparing(true)) return;
+    isDrawingStills = true;
+    for (const lab of labs) {
+      if (!lab.#needsStill() || isOn(lab.#asked("slide"))) continue;
+      await new Promise((resolve) => setTimeout(resolve, STILL_PAUSE));
+      await before;
+      await pauseInScrolling();
+      if (lab.#needsStill() && !lab.#words.textContent) await lab.#open().catch(() => {});
+    }
+    isDrawingStills = false;
   }
 
   /** @param {string[]} names */
@@ -782,6 +807,7 @@ class NetsplitLab extends HTMLElement {
       if (focused) /** @type {HTMLElement | null} */ (app.querySelector("[data-lab]"))?.focus({ preventScroll: true });
       this.#say("");
       this.#tell("ready", engine.state());
+      NetsplitLab.#drawStills();
       return engine;
     } catch (error) {
       if (turn === this.#turn) {
@@ -879,7 +905,26 @@ export function onCrash(act) {
 }
 
 /**
- * Gives one of our frames the height or the clicker that it asks for (frame.js). A height in the page's own CSS still wins.
+ * The height that the page gave each frame, before the frame first asked for another.
+ * @type {WeakMap<Element, string>}
+ */
+const givenHeights = new WeakMap();
+
+/**
+ * Gives a frame the height that it needs, but no less than its author wrote. A height in the page's own CSS still wins.
+ * @param {HTMLIFrameElement} frame
+ * @param {number} needed
+ * @param {boolean} isChosen whether the frame's address names this height
+ */
+function fitFrame(frame, needed, isChosen) {
+  const given = givenHeights.get(frame) ?? frame.height;
+  givenHeights.set(frame, given);
+  const isKept = !isChosen && (given.endsWith("%") || Number.parseFloat(given) > needed);
+  frame.height = isKept ? given : String(needed);
+}
+
+/**
+ * Gives one of our frames the height or the clicker that it asks for (frame.js).
  * @param {MessageEvent} event
  */
 async function hearFrame({ source, data, ports }) {
@@ -887,7 +932,7 @@ async function hearFrame({ source, data, ports }) {
   const frame = [...document.querySelectorAll("iframe")].find(({ contentWindow }) => contentWindow === source);
   const query = new URL(frame?.src || "about:blank").searchParams;
   if (!frame || !query.has("embed")) return;
-  if (data.type === "height" && Number.isFinite(data.height)) frame.height = data.height;
+  if (data.type === "height" && Number.isFinite(data.height)) fitFrame(frame, data.height, query.has("height"));
   if (data.type === "slide" && query.has("slide") && ports[0]) (await slides()).joinFrame(frame, ports[0]);
 }
 

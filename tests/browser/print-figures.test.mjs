@@ -5,6 +5,7 @@ const NOTES = `<!doctype html><html lang="en"><title>Lecture notes</title><link 
 <netsplit-lab id="dark" lab="raft" servers="3" clients="0" names="Oslo Rome Bern" at="600" theme="dark"></netsplit-lab>
 <p>${"<br>".repeat(100)}</p>
 <netsplit-lab id="unseen" lab="raft" servers="3" clients="0" names="Riga Lyon Graz" at="600"></netsplit-lab>
+<netsplit-lab id="usual" lab="raft"></netsplit-lab>
 <netsplit-lab id="described" protocol="slow.js"><p>A token goes round.</p></netsplit-lab>
 <netsplit-lab id="bare" protocol="slow.js"> </netsplit-lab>`;
 
@@ -14,19 +15,18 @@ hostTest("on paper, every figure is light and has no buttons, or leaves its fall
   const buttons = page.locator("netsplit-lab button:visible");
   const theme = () => page.locator("#dark .frame").getAttribute("data-theme");
   await page.locator("#dark .transport").waitFor();
-  assert.equal(await page.locator("#unseen [data-node]").count(), 0);
+  // A browser lays out the paper without waiting, so a figure that has no picture is drawn beforehand.
+  await page.locator("#unseen [data-node][aria-label^=Riga]").waitFor();
+  assert.equal(await page.locator("#unseen").evaluate((lab) => lab.time), 600);
   assert.ok(!(await page.getByText("A token goes round.").isVisible()));
 
-  // A browser lays out the paper right after the event, so the figure has to be there by the next listener.
-  await page.evaluate(() =>
-    addEventListener("beforeprint", () => (globalThis.printed = document.querySelector("#unseen").shadowRoot.querySelectorAll("[data-node]").length)),
-  );
   await page.pdf();
-  assert.equal(await page.evaluate(() => globalThis.printed), 3);
   assert.equal(await theme(), "dark");
 
   await page.emulateMedia({ media: "print" });
   await page.locator("#dark .frame[data-theme=light]").waitFor();
+  await page.locator("#usual img[src$='raft-light.svg']").waitFor();
+  assert.equal(await page.locator("#usual [data-node]").count(), 0);
   await page.getByText("A token goes round.").waitFor();
   await page.locator("#bare").getByText("This figure hadn't loaded yet.").waitFor();
   assert.deepEqual(await buttons.allInnerTexts(), []);

@@ -96,6 +96,20 @@ hostTest("a frame asks netsplit.js and Canvas for its height, and for more when 
   await page.locator(`iframe[height="${asked.height}"]`).waitFor();
 });
 
+const TALL = FRAMED.replace('height="100"', 'height="600"');
+
+hostTest("a frame keeps the height that its author gave it, unless it needs more", TALL, {}, async ({ page }) => {
+  await page.frameLocator("iframe").locator("[data-node=n1]").waitFor();
+  assert.equal(await page.locator("iframe").getAttribute("height"), "600");
+  for (const [width, height] of [
+    [360, 684],
+    [700, 600],
+  ]) {
+    await page.evaluate((width) => (document.querySelector("iframe").width = width), width);
+    await page.locator(`iframe[height="${height}"]`).waitFor();
+  }
+});
+
 const LAB = deck(SCRIPT, '<netsplit-lab slide lab="raft" autoplay="off"></netsplit-lab>');
 
 hostTest("on a scaled slide, a cut follows the pointer, and a lab without steps leaves the clicker to the deck", LAB, OPTIONS, async ({ page }) => {
