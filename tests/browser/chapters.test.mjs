@@ -16,6 +16,7 @@ pageTest("a chapter opens from the home page, plays its figure, and prints the s
   assert.deepEqual(await axe(page, { exclude: ["netsplit-lab"] }), []);
   await page.emulateMedia({ media: "print" });
   assert.deepEqual(await shown(), [false, true]);
+  assert.equal(await page.locator("body > :not(main):visible").count(), 0, "only the chapter is printed");
 });
 
 pageTest(
