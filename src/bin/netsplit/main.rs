@@ -12,6 +12,7 @@ mod judge;
 mod lesson;
 mod list;
 mod outcomes;
+mod output;
 mod progress;
 mod render;
 mod run;

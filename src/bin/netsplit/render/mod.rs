@@ -10,9 +10,10 @@ pub use args::Args;
 
 use crate::common::{check_reached, parse_time};
 use crate::extras::logs::log_figure;
+use crate::output::write_whole;
 use crate::{progress, say};
 use args::Theme;
-use format::{FONT, Format, write_whole};
+use format::{FONT, Format};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_draw::export::animation::AnimatedSvg;
