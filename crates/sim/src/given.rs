@@ -185,7 +185,9 @@ impl FieldSyntax {
                 let fits = (1..=max.into()).contains(&text.chars().count());
                 (fits && text.bytes().all(|byte| !byte.is_ascii_control())).then(|| text.into())
             }
-            FieldSyntax::Choice(words) => words.contains(&text).then(|| text.into()),
+            FieldSyntax::Choice(words) => {
+                words.iter().find(|word| word.eq_ignore_ascii_case(text)).map(|word| (*word).into())
+            }
             FieldSyntax::Node(role) => {
                 nodes.iter().position(|node| *node == (text, role)).map(|node| Value::Node(node.into()))
             }

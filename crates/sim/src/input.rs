@@ -102,7 +102,9 @@ fn first_word(text: &str) -> (&str, &str) {
 /// Formats an argument's value, quoting it if it would otherwise be misread, as in `"two words"`. Inside
 /// quotes, backslashes, quotes and newlines are escaped.
 pub fn quote_argument(value: &str) -> String {
-    if !value.is_empty() && !value.starts_with('"') && !value.contains(char::is_whitespace) {
+    // In typed text, any kind of quotation mark can enclose a value, and a comma can follow one.
+    let has_marks = value.starts_with(|mark| "\"“”„«»'‘’‚‹›".contains(mark)) || value.ends_with(',');
+    if !value.is_empty() && !has_marks && !value.contains(char::is_whitespace) {
         return value.to_owned();
     }
     format!("\"{}\"", value.replace('\\', "\\\\").replace('"', "\\\"").replace('\n', "\\n"))
