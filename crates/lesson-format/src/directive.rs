@@ -159,11 +159,11 @@ fn wait_for(rest: &str, text: &str) -> Result<Action, ProblemKind> {
         );
         ProblemKind::Form(text.to_owned(), form)
     };
-    let (milestone, rest) = rest.split_once(" within ").ok_or_else(form)?;
-    let (within, otherwise) = match rest.split_once("otherwise ") {
-        Some((within, otherwise)) => (within.trim_end().trim_end_matches(','), Some(prose::line(otherwise)?)),
+    let (rest, otherwise) = match rest.split_once(" otherwise ") {
+        Some((rest, otherwise)) => (rest.trim_end_matches(','), Some(prose::line(otherwise)?)),
         None => (rest, None),
     };
+    let (milestone, within) = rest.rsplit_once(" within ").ok_or_else(form)?;
     let within = time(within).ok_or_else(form)?;
     Ok(Action::WaitFor { milestone: milestone.trim().to_owned(), within, otherwise })
 }

@@ -18,6 +18,8 @@ mod prose;
 mod read;
 mod role;
 mod script;
+mod source;
+mod spelling;
 mod stage;
 pub mod start;
 mod summary;
@@ -25,10 +27,11 @@ mod task;
 mod terms;
 #[cfg(test)]
 mod tests;
+mod words;
 
 pub use chapter::{Chapter, Element, Figure, ReviewQuestion, read_chapter};
 pub use directive::{EVERYTHING, PARTS, phrase};
-pub use front::settings;
+pub use front::{id as lab_id, settings};
 pub use model::{
     Action, Answers, Block, Choice, Goal, Heading, Inline, Lesson, Move, Pace, Part, Phrase, Piece, Question,
     Role, Section, SourcePos, Step, Task,
@@ -37,4 +40,7 @@ pub use problem::{Problem, ProblemKind};
 pub use prose::plain;
 pub use read::read;
 pub use script::{ScriptLine, time};
+pub use source::{is_mistyped_rule, normalise};
+pub use spelling::tidy_given;
 pub use stage::{CardMove, Staging};
+pub use words::tidy;

@@ -23,6 +23,19 @@ pub enum ProblemKind {
     /// The front matter has an unknown field. Holds the field's name and the list of valid names.
     #[error("{}", t!("there is no field called `{name}`. Available fields: {known}", name = .0, known = .1))]
     FrontName(String, String),
+    #[error("{}", t!("`{name}` is given twice. Give it only once", name = .0))]
+    Twice(String),
+    #[error("{}", t!("`{found}` isn't `---`. Type three hyphens, or remove the line", found = .0))]
+    Dash(String),
+    #[error(
+        "{}",
+        t!("the directives in this block won't run. Start the block with three backticks and the word `netsplit`")
+    )]
+    ForeignBlock,
+    #[error("{}", t!("`{line}` won't run here. Move it into a `netsplit` block", line = .0))]
+    OutsideBlock(String),
+    #[error("{}", t!("this block never ends. Add a line with three backticks below its last directive"))]
+    Unclosed,
     #[error("{}", t!("the front matter is incomplete. Add a line `{name}: …`", name = .0))]
     FrontMissing(&'static str),
     #[error(

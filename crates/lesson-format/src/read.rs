@@ -1,12 +1,10 @@
 //! Parses a lesson from its Markdown source.
 
 use crate::prose::{self, Style};
+use crate::source::{DIRECTIVES, Source, ends_sentence};
 use crate::{Action, Block, Inline, Lesson, Move, Problem, ProblemKind, SourcePos, Step};
-use crate::{directive, front, given, summary, task};
+use crate::{directive, front, given, spelling, summary, task};
 use pulldown_cmark::{CodeBlockKind, Event, HeadingLevel, Parser, Tag, TagEnd};
-
-/// The info string that marks a fenced code block as containing directives.
-const DIRECTIVES: &str = "netsplit";
 
 /// Parses a lesson, and returns it together with any errors and their positions. Parsing continues after an
 /// error.
@@ -44,6 +42,8 @@ enum Inside {
     List,
     Directives,
     Code,
+    /// Code without a fence, or a caption that has been indented.
+    Indented,
     /// A block that is being skipped after an error, with the current nesting depth.
     Skipped {
         depth: u32,
@@ -74,11 +74,17 @@ pub struct Reader<'t> {
 impl<'t> Reader<'t> {
     /// Parses `text` into steps, which can be empty.
     pub fn read(text: &str, read_block: ReadBlock) -> (Lesson, Vec<Problem>) {
-        let text = text.trim_start_matches('\u{feff}').replace("\r\n", "\n");
+        let source = Source::new(text);
+        let text = source.markdown();
         let mut reader = Reader::new(&text, read_block);
-        let body = reader.front();
-        for (event, range) in Parser::new(&text[body..]).into_offset_iter() {
-            let start = body + range.start;
+        if let Some(front) = source.front {
+            reader.has_front_matter = true;
+            let lines = (1..).zip(&source.lines).take(front.end).skip(front.start);
+            front::read(lines, &mut reader.lesson, &mut reader.problems);
+        }
+        reader.problems.extend(source.problems);
+        for (event, range) in Parser::new(&text).into_offset_iter() {
+            let start = range.start;
             let place = reader.place(start);
             if let Err(wrong) = reader.event(&event, start) {
                 reader.problems.push(Problem { place, wrong });
@@ -107,17 +113,6 @@ impl<'t> Reader<'t> {
         }
     }
 
-    /// Parses the front matter and returns the offset at which the body starts. This is done by hand because
-    /// the Markdown parser would treat any `---` line with text directly below it as the start of front
-    /// matter.
-    fn front(&mut self) -> usize {
-        let Some(rest) = self.text.strip_prefix("---\n") else { return 0 };
-        let Some(end) = rest.find("\n---\n") else { return 0 };
-        self.has_front_matter = true;
-        front::read(&rest[..end], &mut self.lesson, &mut self.problems);
-        self.text.len() - rest.len() + end + "\n---\n".len()
-    }
-
     fn place(&self, offset: usize) -> SourcePos {
         let line = self.lines.partition_point(|begin| *begin <= offset);
         let before = &self.text[self.lines[line - 1]..offset];
@@ -141,7 +136,9 @@ impl<'t> Reader<'t> {
                 self.begin_step(None, start);
                 Ok(())
             }
-            Event::Text(text) if matches!(self.inside, Inside::Directives | Inside::Code) => {
+            Event::Text(text)
+                if matches!(self.inside, Inside::Directives | Inside::Code | Inside::Indented) =>
+            {
                 if self.code.is_empty() {
                     self.code_first_line = self.place(start).line;
                 }
@@ -168,6 +165,7 @@ impl<'t> Reader<'t> {
             Tag::List(_) if self.inside == Inside::Nothing => Inside::List,
             Tag::Item => return Ok(true),
             Tag::CodeBlock(CodeBlockKind::Fenced(word)) if &**word == DIRECTIVES => Inside::Directives,
+            Tag::CodeBlock(CodeBlockKind::Indented) if self.inside == Inside::Nothing => Inside::Indented,
             Tag::CodeBlock(_) if self.inside == Inside::Nothing => Inside::Code,
             _ => return Ok(false),
         };
@@ -245,12 +243,26 @@ impl<'t> Reader<'t> {
     fn end_verbatim(&mut self) {
         let text = std::mem::take(&mut self.code);
         let first = std::mem::take(&mut self.code_first_line);
-        if self.inside == Inside::Code {
-            return self.say(Block::Code(text.trim_end().to_owned()));
+        if self.inside != Inside::Directives {
+            return self.end_code(text.trim_end());
         }
         let mut moves = Vec::new();
         (self.read_block)(&text, first, &mut moves, &mut self.problems);
         self.moves().extend(moves);
+    }
+
+    fn end_code(&mut self, text: &str) {
+        let is_caption = self.inside == Inside::Indented && ends_sentence(text);
+        if is_caption
+            && let Ok(line) = prose::line(&text.lines().map(str::trim).collect::<Vec<_>>().join(" "))
+        {
+            return self.say(Block::Paragraph(line));
+        }
+        let is_reported = self.problems.iter().any(|problem| problem.place.line == self.place.line);
+        if is_mostly_directives(text) && !is_reported {
+            self.problems.push(Problem { place: self.place, wrong: ProblemKind::ForeignBlock });
+        }
+        self.say(Block::Code(text.to_owned()));
     }
 
     fn end(mut self) -> (Lesson, Vec<Problem>) {
@@ -265,4 +277,14 @@ impl<'t> Reader<'t> {
         }
         (self.lesson, self.problems)
     }
+}
+
+/// A line or two of any pseudocode can begin with `do` or `begin`.
+fn is_mostly_directives(code: &str) -> bool {
+    let lines =
+        code.lines().map(spelling::directive).filter(|line| !line.is_empty() && !line.starts_with("//"));
+    let lines: Vec<String> = lines.collect();
+    let mut problems = Vec::new();
+    directive::read(&lines.join("\n"), 1, &mut Vec::new(), &mut problems);
+    2 * problems.len() < lines.len()
 }

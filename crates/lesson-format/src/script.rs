@@ -51,9 +51,11 @@ impl<'a> ScriptLine<'a> {
 /// Parses a duration such as `500 ms` or `1.5 s` into µs.
 pub fn time(text: &str) -> Option<u64> {
     let text = text.trim();
-    let (number, scale) = match text.strip_suffix("ms") {
-        Some(number) => (number, 1_000),
-        None => (text.strip_suffix('s')?, 1_000_000),
+    let number = text.trim_end_matches(char::is_alphabetic);
+    let scale = match text[number.len()..].to_lowercase().as_str() {
+        "ms" | "millisecond" | "milliseconds" => 1_000,
+        "s" | "sec" | "second" | "seconds" => 1_000_000,
+        _ => return None,
     };
     let (whole, fraction) = number.trim().split_once('.').unwrap_or((number.trim(), ""));
     let digits = u32::try_from(fraction.len()).ok().filter(|digits| *digits <= 3)?;
