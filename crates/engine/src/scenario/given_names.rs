@@ -1,12 +1,17 @@
 //! Lets people call a node by the name that their example has given it, and a site's nodes by the site's name. Inputs
 //! themselves hold only short names, so a run stays the same when a node or a site is renamed.
 
-use super::text::{ACTIONS, InputFormat, NODE_ACTIONS, TextError};
+use super::text::{ACTIONS, InputFormat, NODE_ACTIONS, SLOW_ARGUMENTS, TextError, known_word};
 use crate::lab::Lab;
-use netsplit_sim::{Input, NodeId, Renaming, Sim, Site, parse_arguments, quote_argument};
+use netsplit_sim::{
+    CommandCall, CommandSpec, Input, NodeId, Renaming, Sim, Site, parse_arguments, quote_argument,
+};
 
 /// The actions that take one node, and so become several inputs if they name a site.
 const FOR_EACH_NODE: [&str; 7] = ["kill", "restart", "pause", "resume", "wipe", "stall", "unstall"];
+
+/// The arguments that a client's request takes without declaring them.
+const ADDRESSES: [&str; 2] = ["to", "from"];
 
 /// Returns what turns a world's given names into short ones.
 pub fn renaming(world: &dyn Sim) -> Renaming<'_> {
@@ -41,12 +46,34 @@ pub fn parse_input(lab: &Lab, world: &dyn Sim, line: &str) -> Result<Input, Text
             let sites: Vec<&str> = world.sites().iter().map(|site| site.name.as_str()).collect();
             Err(TextError::NoNodeOrSite(name, nodes, sites.join(", ")))
         }
+        // Somebody's own program can read any argument.
+        Ok(Input::Command { ref command, .. } | Input::Work { ref command, .. })
+            if lab.backend().source().is_none()
+                && let Some(why) = unknown_argument(command, world) =>
+        {
+            Err(why)
+        }
         other => other,
     }
 }
 
+/// Finds a misspelt argument, which the protocol would ignore.
+fn unknown_argument(command: &CommandCall, world: &dyn Sim) -> Option<TextError> {
+    let specs = world.commands();
+    let spec = specs.iter().find(|spec| spec.name == command.name)?;
+    let is_known = |key: &str| specs.iter().flat_map(|spec| arguments_of(spec)).any(|known| known == key);
+    let (key, _) = command.args.iter().find(|(key, _)| !is_known(key))?;
+    let known: Vec<&str> = arguments_of(spec).filter(|key| *key != "from").collect();
+    Some(TextError::NoArgument(key.clone(), known.join(", ")))
+}
+
+fn arguments_of(spec: &CommandSpec) -> impl Iterator<Item = &'static str> {
+    let declared = spec.arguments.iter().map(|argument| argument.name);
+    declared.clone().chain(ADDRESSES.into_iter().filter(move |key| declared.clone().all(|name| name != *key)))
+}
+
 /// Replaces given names wherever a line expects a node, and a site's name with a list of its nodes. A value that
-/// happens to be such a name stays as it is.
+/// happens to be such a name stays as it is. Our own words get their usual capitals, unless they are a name.
 pub fn with_short_names(line: &str, world: &dyn Sim) -> String {
     let mut given = world.short_titles().to_vec();
     let mut short = world.node_names().to_vec();
@@ -55,10 +82,14 @@ pub fn with_short_names(line: &str, world: &dyn Sim) -> String {
         short.push(list(site.nodes.iter(), world));
     }
     let names = Renaming::for_text(&given, &short);
-    let Some((word, rest)) = line.trim().split_once(' ').filter(|_| !names.is_empty()) else {
-        return line.to_owned();
-    };
+    let line = line.trim();
+    let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
+    let is_name = names.first(line) != line || world.node_names().iter().any(|name| name == word);
+    let word = if is_name { word } else { known_word(word, ACTIONS.iter().copied()) };
     let rest = rest.trim_start();
+    if rest.is_empty() {
+        return word.to_owned();
+    }
     let rest = match word {
         "isolate" if let Some(cut) = cut_around_site(rest, world) => return cut,
         "cut" | "cut-one-way" | "isolate" => names.all(rest),
@@ -69,8 +100,8 @@ pub fn with_short_names(line: &str, world: &dyn Sim) -> String {
         "slow" => in_arguments(word, rest, &names, world),
         "ongoing" => in_command(&names.first(rest), &names, world),
         _ if NODE_ACTIONS.contains(&word) => names.first(rest),
-        _ if ACTIONS.contains(&word) => return line.to_owned(),
-        _ => return in_command(&names.first(line.trim()), &names, world),
+        _ if ACTIONS.contains(&word) => rest.to_owned(),
+        _ => return in_command(&names.first(line), &names, world),
     };
     format!("{word} {rest}")
 }
@@ -95,21 +126,28 @@ pub fn nodes_beyond(site: &Site, world: &dyn Sim) -> impl Iterator<Item = NodeId
 pub fn takes_nodes(world: &dyn Sim, command: &str, key: &str) -> bool {
     let spec = world.commands().into_iter().find(|spec| spec.name == command);
     let argument = spec.and_then(|spec| spec.arguments.iter().find(|argument| argument.name == key));
-    argument.map_or(matches!(key, "from" | "to"), |argument| argument.kind.names_nodes())
+    argument.map_or(ADDRESSES.contains(&key), |argument| argument.kind.names_nodes())
 }
 
 fn in_command(line: &str, names: &Renaming, world: &dyn Sim) -> String {
-    let parts =
-        line.split_once(' ').and_then(|(node, rest)| Some((node, rest.trim_start().split_once(' ')?)));
-    let Some((node, (command, arguments))) = parts else { return line.to_owned() };
-    format!("{node} {command} {}", in_arguments(command, arguments.trim_start(), names, world))
+    let Some((node, rest)) = line.split_once(' ') else { return line.to_owned() };
+    let rest = rest.trim_start();
+    let (command, arguments) = rest.split_once(' ').unwrap_or((rest, ""));
+    let command = known_word(command, world.commands().into_iter().map(|spec| spec.name));
+    let arguments = in_arguments(command, arguments.trim_start(), names, world);
+    format!("{node} {command} {arguments}").trim_end().to_owned()
 }
 
 fn in_arguments(command: &str, text: &str, names: &Renaming, world: &dyn Sim) -> String {
     let Some(pairs) = parse_arguments(text) else { return text.to_owned() };
     let mut arguments = Vec::new();
+    let known: Vec<&str> = match world.commands().into_iter().find(|spec| spec.name == command) {
+        Some(spec) => arguments_of(spec).collect(),
+        None => SLOW_ARGUMENTS.to_vec(),
+    };
     for (key, value) in pairs {
-        let value = if takes_nodes(world, command, &key) { names.all(&value) } else { value };
+        let key = known_word(&key, known.iter().copied());
+        let value = if takes_nodes(world, command, key) { names.all(&value) } else { value };
         arguments.push(format!("{key}={}", quote_argument(&value)));
     }
     arguments.join(" ")

@@ -48,6 +48,11 @@ pub enum TextError {
     Form(String, &'static str),
     #[error("{}", t!("`{line}` doesn't name a Byzantine fault of this lab. Available faults: {ways}", line = .0, ways = .1))]
     ByzantineFault(String, String),
+    #[error("{}", t!("`{name}` is given twice. Give it only once", name = .0))]
+    Twice(String),
+    /// An action has an argument that would be ignored. The second field lists those that it takes.
+    #[error("{}", t!("there is no argument called `{name}` here. Available arguments: {known}", name = .0, known = .1))]
+    NoArgument(String, String),
     #[error(transparent)]
     Setting(#[from] SettingError),
 }
@@ -99,6 +104,25 @@ pub const NODE_ACTIONS: [&str; 14] = [
     "cut-one-way",
     "isolate",
 ];
+
+/// The arguments of `slow`.
+pub const SLOW_ARGUMENTS: [&str; 8] = ["from", "to", "kind", "min", "max", "mean", "shape", "share"];
+
+/// Returns the one of `known` that `word` stands for, which might have other capitals, or else `word` itself.
+pub fn known_word<'w>(word: &'w str, known: impl IntoIterator<Item = &'w str>) -> &'w str {
+    let similar = known.into_iter().filter(|known| known.eq_ignore_ascii_case(word));
+    similar.min_by_key(|known| *known != word).unwrap_or(word)
+}
+
+/// Parses a setting as somebody has typed it, and returns its key and its raw value.
+///
+/// # Errors
+/// Fails if the lab has no such setting or value.
+pub fn parse_setting(lab: &Lab, key: &str, value: &str) -> Result<(&'static str, i64), SettingError> {
+    let param = lab.param(known_word(key, lab.params().map(|param| param.key)))?;
+    let value = param.parse(value).or_else(|why| param.parse(&value.to_lowercase()).map_err(|_| why))?;
+    Ok((param.key, value))
+}
 
 /// Parses and formats inputs using the node names of a particular run.
 pub struct InputFormat<'a> {
@@ -241,6 +265,9 @@ impl InputFormat<'_> {
             "timeout" => Input::Timeout(self.node(rest)?),
             "byzantine" => self.parse_byzantine_fault(line, rest)?,
             "honest" => Input::Byzantine(self.node(rest)?, 0),
+            "hold" | "release" | "usual-delays" if !rest.is_empty() => {
+                return Err(Syntax { line, form: msg!("nothing after the first word") }.error());
+            }
             "hold" => Input::Hold(true),
             "release" => Input::Hold(false),
             "usual-delays" => Input::ClearRules,
@@ -296,7 +323,7 @@ impl InputFormat<'_> {
     fn parse_set(&self, line: &str, rest: &str) -> Result<Input, TextError> {
         let syntax = Syntax { line, form: msg!("`set loss 2.5`, with a setting and its value") };
         let (key, value) = syntax.split(rest, ' ')?;
-        let value = self.lab.param(key)?.parse(value)?;
+        let (key, value) = parse_setting(self.lab, key, value)?;
         Ok(Input::Set { key: key.to_owned(), value })
     }
 
@@ -304,7 +331,7 @@ impl InputFormat<'_> {
         let (node, id) = first_word(rest);
         let node = self.node(node)?;
         let ids: Vec<_> = self.lab.byzantine_faults().iter().map(|fault| fault.id).collect();
-        if let Some(index) = ids.iter().position(|other| *other == id.trim()) {
+        if let Some(index) = ids.iter().position(|other| other.eq_ignore_ascii_case(id.trim())) {
             return Ok(Input::Byzantine(node, index as u8 + 1));
         }
         let available = if ids.is_empty() { t!("none").to_owned() } else { ids.join(", ") };
@@ -317,7 +344,7 @@ impl InputFormat<'_> {
         let mut offset = 0;
         let mut drift = 0;
         for (key, value) in syntax.pairs(pairs.trim_start())? {
-            match key.as_str() {
+            match key.to_lowercase().as_str() {
                 "offset" => {
                     let (sign, size) = value.strip_prefix('-').map_or((1, &*value), |size| (-1, size));
                     offset = sign * syntax.ms(size)? as i64;
@@ -336,6 +363,9 @@ impl InputFormat<'_> {
         );
         let syntax = Syntax { line, form };
         let pairs = syntax.pairs(rest)?;
+        if let Some((key, _)) = pairs.iter().find(|(key, _)| !SLOW_ARGUMENTS.contains(&key.as_str())) {
+            return Err(TextError::NoArgument(key.clone(), SLOW_ARGUMENTS.join(", ")));
+        }
         let get = |key| pairs.iter().find(|(name, _)| name == key).map(|(_, value)| value.as_str());
         let time = |key| get(key).map(|value| syntax.ms(value)).transpose();
         let nodes = |key| get(key).map_or_else(|| Ok(NodeSet::default()), |names| self.node_set(names));
@@ -404,6 +434,12 @@ impl Syntax<'_> {
     }
 
     fn pairs(&self, text: &str) -> Result<Vec<(String, String)>, TextError> {
-        parse_arguments(text).ok_or_else(|| self.error())
+        let pairs = parse_arguments(text).ok_or_else(|| self.error())?;
+        for (place, (key, _)) in pairs.iter().enumerate() {
+            if pairs[..place].iter().any(|(earlier, _)| earlier == key) {
+                return Err(TextError::Twice(key.clone()));
+            }
+        }
+        Ok(pairs)
     }
 }

@@ -6,7 +6,7 @@
 //!   "show": { "at_ms": 3000 } }
 //! ```
 //! `after` is the number of events processed before the input. Without it, the input is applied after all
-//! events due at its time. Values in `config` use the parameter's own unit. The first inputs can be
+//! events due at its time. Values in `config` use the parameter's own unit, with or without quotation marks. The first inputs can be
 //! `given` lines, such as `{ "at_ms": 0, "do": "given n1 term=3 log=1,1,2" }`. As in a lesson, clients then
 //! make no requests by themselves unless `config` has a `rate`.
 //!
@@ -16,11 +16,12 @@
 //! are part of the challenge's setup. With `"given": 3`, only the first three are, and the rest count as the
 //! user's actions.
 
+mod config;
 mod print;
 
 use crate::lab::Lab;
 use crate::scenario::given_names::parse_inputs;
-use crate::scenario::text::TextError;
+use crate::scenario::text::{TextError, parse_setting};
 use crate::scenario::{Goal, Scenario, ScenarioError, silence};
 use netsplit_kit::lab::Aim;
 use netsplit_sim::{GivenLine, Micros, SettingError, Settings, Sim, TimedInput, When};
@@ -62,7 +63,7 @@ pub enum FileError {
 pub struct File {
     version: u32,
     pub lab: String,
-    #[serde(default)]
+    #[serde(default, deserialize_with = "config::read")]
     pub config: BTreeMap<String, String>,
     #[serde(default)]
     pub seed: u64,
@@ -109,7 +110,7 @@ pub struct FileInput {
     #[serde(default)]
     after: Option<u64>,
     #[serde(rename = "do")]
-    what: String,
+    pub what: String,
 }
 
 #[derive(Deserialize)]
@@ -127,7 +128,8 @@ pub struct Instant {
 pub fn read(lab: &'static Lab, file: File) -> Result<Scenario, FileError> {
     let mut settings = Settings::new();
     for (key, value) in &file.config {
-        settings.set(key, setting(lab, key, value)?);
+        let (key, value) = parse_setting(lab, key, value)?;
+        settings.set(key, value);
     }
     settings.give(file.inputs.iter().map_while(FileInput::given_line));
     if file.scene.is_none() {
@@ -169,14 +171,6 @@ pub fn read(lab: &'static Lab, file: File) -> Result<Scenario, FileError> {
 pub fn parse(text: &str) -> Result<File, FileError> {
     let file: File = serde_json::from_str(text)?;
     if file.version == VERSION { Ok(file) } else { Err(FileError::Version(file.version)) }
-}
-
-/// Parses a setting's text into its raw value.
-///
-/// # Errors
-/// Fails if the lab has no such setting or value.
-pub fn setting(lab: &Lab, key: &str, value: &str) -> Result<i64, FileError> {
-    Ok(lab.param(key)?.parse(value)?)
 }
 
 impl FileInput {
