@@ -28,7 +28,7 @@ const MAY_USE: &[(&str, &[&str])] = &[
     ("incidents", &["lazy", "languages"]),
     ("link", &["labs"]),
     ("resolve", &["lazy", "labs", "link"]),
-    ("file", &["labs"]),
+    ("file", &["lazy", "labs"]),
     ("route", &["labs", "lazy", "link", "resolve"]),
     ("partition_comparison", &["labs", "route", "protocols"]),
     ("lessons", &["lazy", "languages", "route"]),

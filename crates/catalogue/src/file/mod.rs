@@ -1,18 +1,36 @@
-//! Reads and writes the [scenario files](netsplit_engine::scenario::file) of any lab.
+//! Reads and writes the [scenario files](netsplit_engine::scenario::file) of any lab, and says what any file holds.
 
+mod kind;
 pub mod problems;
+pub mod text;
+
+pub use kind::FileKind;
 
 use crate::labs::find_lab;
-use netsplit_engine::scenario::file::{self, FileError};
+use netsplit_engine::scenario::file::{self, File, FileError};
 use netsplit_engine::scenario::{Scenario, ScenarioError};
+use netsplit_lesson_format::{lab_id, tidy, tidy_given};
 
 /// Parses and validates a scenario file.
 ///
 /// # Errors
 /// Fails if the file is malformed or not valid for its lab. The error gives the location and suggests a fix.
 pub fn read(text: &str) -> Result<Scenario, FileError> {
-    let parsed = file::parse(text)?;
+    let parsed = parse(text)?;
     file::read(find_lab(&parsed.lab)?, parsed)
+}
+
+/// Parses a file's structure, and reads its lab and its actions as those of an example are read.
+///
+/// # Errors
+/// Fails if the structure or the version is wrong.
+pub fn parse(text: &str) -> Result<File, FileError> {
+    let mut file = file::parse(text)?;
+    file.lab = lab_id(&file.lab);
+    for input in &mut file.inputs {
+        input.what = tidy_given(&input.what).unwrap_or_else(|| tidy(&input.what));
+    }
+    Ok(file)
 }
 
 /// Serialises a scenario in the file format.

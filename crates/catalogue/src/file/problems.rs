@@ -3,6 +3,7 @@
 use crate::labs::find_lab;
 use netsplit_engine::lab::Settings;
 use netsplit_engine::scenario::file::{self, File, FileError};
+use netsplit_engine::scenario::text::parse_setting;
 use netsplit_engine::scenario::{DryRun, ScenarioError};
 pub use netsplit_lesson_format::SourcePos;
 use serde::Deserialize;
@@ -39,7 +40,7 @@ struct Parts<'t> {
 /// Returns all errors in a scenario file, in source order. The result is empty if the file is valid.
 pub fn problems(text: &str) -> Vec<Problem> {
     let Err(first) = super::read(text) else { return Vec::new() };
-    let mut found = match file::parse(text) {
+    let mut found = match super::parse(text) {
         Ok(file) => in_parts(text, &file),
         Err(_) => Vec::new(),
     };
@@ -58,9 +59,9 @@ fn in_parts(text: &str, file: &File) -> Vec<Problem> {
     let mut found = Vec::new();
     let mut settings = Settings::new();
     for (key, value) in &file.config {
-        match file::setting(lab, key, value) {
-            Ok(value) => settings.set(key, value),
-            Err(why) => found.push(Problem { place: place(text, parts.config[key]), why }),
+        match parse_setting(lab, key, value) {
+            Ok((key, value)) => settings.set(key, value),
+            Err(why) => found.push(Problem { place: place(text, parts.config[key]), why: why.into() }),
         }
     }
     if let Some(Err(why)) = file.show.as_ref().map(file::Instant::read) {
