@@ -8,7 +8,7 @@ use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::given_names::{parse_inputs, with_short_names};
 use netsplit_engine::scenario::text::NODE_ACTIONS;
-use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
+use netsplit_lesson_format::{Phrase, Piece, Role, phrase, tidy};
 use netsplit_sim::Input;
 use netsplit_text::tr;
 
@@ -19,7 +19,7 @@ use netsplit_text::tr;
 pub fn read(line: &str, player: &Player) -> Result<Vec<Input>, ActionError> {
     let names = player.node_names();
     // A given name would otherwise be taken for a role.
-    let line = with_short_names(line, player.world());
+    let line = with_short_names(&tidy(line), player.world());
     let takes_nodes = line.split_whitespace().next().is_some_and(|verb| NODE_ACTIONS.contains(&verb));
     // A cut with only one side separates those nodes from all the others.
     let is_one_sided = line.trim().starts_with("cut") && !line.contains('|');

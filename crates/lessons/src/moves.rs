@@ -7,7 +7,7 @@ use super::said::{self, Said};
 use netsplit_engine::lab::RejectedInput;
 use netsplit_engine::player::{Player, Setup, SpeedMode, WaitCondition};
 use netsplit_engine::scenario::given_names::parse_inputs;
-use netsplit_engine::scenario::text::TextError;
+use netsplit_engine::scenario::text::{TextError, known_word, parse_setting};
 use netsplit_engine::scenario::{LimitError, Limits};
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role};
@@ -124,10 +124,11 @@ impl Guide {
         let before = player.current_branch().setup.clone();
         let mut setup = Setup::new(before.lab, before.settings, before.seed);
         for (key, value) in settings {
-            if key == "seed" {
+            if key.eq_ignore_ascii_case("seed") {
                 setup.seed = value.parse().map_err(|_| ProblemKind::Seed(value.clone()))?;
             } else {
-                setup.settings.set(key, setup.lab.param(key)?.parse(value)?);
+                let (key, value) = parse_setting(setup.lab, key, value)?;
+                setup.settings.set(key, value);
             }
         }
         if given.is_empty() {
@@ -155,7 +156,13 @@ impl Guide {
 
     /// Resolves a role to its nodes. Here, *others* means all nodes that aren't in focus.
     pub(super) fn nodes(&self, role: &Role, player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
-        roles::find(role, &player.frame(), &self.current.aliases, &self.current.focus)
+        roles::find(
+            role,
+            &player.frame(),
+            player.world().short_titles(),
+            &self.current.aliases,
+            &self.current.focus,
+        )
     }
 
     fn all_nodes(&self, roles: &[Role], player: &Player) -> Result<Vec<NodeId>, RoleNotHeld> {
@@ -199,8 +206,14 @@ fn speed(pace: Pace) -> SpeedMode {
 
 /// Parses the target of a wait, which is either a milestone or a property violation.
 pub fn aim(name: &str, player: &Player) -> Aim<String> {
-    match name.strip_prefix(VIOLATION) {
-        Some(property) => Aim::Violate(property.to_owned()),
-        None => Aim::Reach(player.lab().milestone_id(name).to_owned()),
+    if let Some(property) = name.strip_prefix(VIOLATION) {
+        let verdicts = player.world().verdicts();
+        let known = verdicts.iter().map(|verdict| verdict.property.label.id());
+        return Aim::Violate(known_word(property.trim_matches('"'), known).to_owned());
     }
+    let lab = player.lab();
+    let milestones = lab.about.sentences().filter_map(|template| template.milestone);
+    let known = milestones.flat_map(|label| [label.id(), label.english()]);
+    let known = known.chain(lab.about.sentences().map(|template| template.id));
+    Aim::Reach(lab.milestone_id(known_word(name.trim_matches('"'), known)).to_owned())
 }

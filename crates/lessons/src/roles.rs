@@ -2,7 +2,7 @@
 
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::given_names::renaming;
-use netsplit_lesson_format::{Phrase, Piece, Role};
+use netsplit_lesson_format::{Phrase, Piece, Role, phrase};
 use netsplit_sim::{Frame, Health, NodeFrame, NodeId, sorted_indices};
 use netsplit_text::{t, tr};
 
@@ -22,17 +22,18 @@ impl RoleNotHeld {
     }
 }
 
-/// Resolves a role to its nodes. `mentioned` lists the nodes mentioned elsewhere in the line, which *others*
-/// excludes.
+/// Resolves a role to its nodes. `given_names` are indexed by id. `mentioned` lists the nodes mentioned elsewhere in the
+/// line, which *others* excludes.
 pub fn find(
     role: &Role,
     frame: &Frame,
+    given_names: &[String],
     aliases: &NamedNodes,
     mentioned: &[NodeId],
 ) -> Result<Vec<NodeId>, RoleNotHeld> {
-    let found: Vec<NodeId> = match role {
-        Role::One(name, nth) => one(name, *nth, frame, aliases).into_iter().collect(),
-        Role::All(plural) => in_role(frame, |role| is_plural(plural, role)),
+    let found: Vec<NodeId> = match meant(role, frame, given_names, aliases) {
+        Role::One(name, nth) => one(&name, nth, frame, given_names, aliases).into_iter().collect(),
+        Role::All(plural) => in_role(frame, |role| is_plural(&plural.to_lowercase(), &role.to_lowercase())),
         Role::Others => {
             frame.nodes.iter().map(|node| node.id).filter(|node| !mentioned.contains(node)).collect()
         }
@@ -40,11 +41,28 @@ pub fn find(
     if found.is_empty() { Err(RoleNotHeld(role.clone())) } else { Ok(found) }
 }
 
-fn one(name: &str, nth: u32, frame: &Frame, aliases: &NamedNodes) -> Option<NodeId> {
-    match aliases.iter().rfind(|(alias, _)| alias == name) {
-        Some((_, node)) => Some(*node),
-        None => in_role(frame, |role| role == name).get(nth as usize - 1).copied(),
+/// Reads a role such as `{Leader}` or `{Others}` without its capitals, unless a node has exactly that name.
+fn meant(role: &Role, frame: &Frame, given_names: &[String], aliases: &NamedNodes) -> Role {
+    if let Role::One(name, nth) = role
+        && has_capitals(name)
+        && one(name, *nth, frame, given_names, aliases).is_none()
+        && let Ok([Piece::Role(lower)]) = phrase(&format!("{{{}}}", name.to_lowercase())).as_deref()
+    {
+        return if let Role::One(name, _) = lower { Role::One(name.clone(), *nth) } else { lower.clone() };
     }
+    role.clone()
+}
+
+fn has_capitals(name: &str) -> bool {
+    name.contains(char::is_uppercase)
+}
+
+fn one(name: &str, nth: u32, frame: &Frame, given_names: &[String], aliases: &NamedNodes) -> Option<NodeId> {
+    let alias = aliases.iter().rfind(|(alias, _)| alias == name).map(|(_, node)| *node);
+    let holder = || in_role(frame, |role| role == name).get(nth as usize - 1).copied();
+    let whole_name = if nth == 1 { name.to_owned() } else { format!("{name} {nth}") };
+    // Without capitals, the word is a role even while no node holds it.
+    alias.or_else(holder).or_else(|| by_name(&whole_name, given_names).filter(|_| has_capitals(name)))
 }
 
 /// Returns whether `plural` is the plural of `role`, as in `followers` or `processes`.
@@ -81,13 +99,12 @@ fn by_name(word: &str, names: &[String]) -> Option<NodeId> {
 pub fn fill(phrase: &Phrase, player: &Player, aliases: &NamedNodes) -> Result<String, RoleNotHeld> {
     let frame = &player.frame();
     let names = player.node_names();
+    let given_names = player.world().short_titles();
     let mut mentioned = Vec::new();
     for piece in phrase {
         match piece {
-            Piece::Role(role @ (Role::One(..) | Role::All(_))) => {
-                mentioned.extend(find(role, frame, aliases, &[])?);
-            }
-            Piece::Role(Role::Others) => {}
+            Piece::Role(role) if meant(role, frame, given_names, aliases) == Role::Others => {}
+            Piece::Role(role) => mentioned.extend(find(role, frame, given_names, aliases, &[])?),
             Piece::Text(words) => {
                 let words = renaming(player.world()).all(words);
                 mentioned.extend(words.split([' ', ',', '|']).filter_map(|word| by_name(word, names)));
@@ -99,7 +116,7 @@ pub fn fill(phrase: &Phrase, player: &Player, aliases: &NamedNodes) -> Result<St
         match piece {
             Piece::Text(words) => text += words,
             Piece::Role(role) => {
-                let nodes = find(role, frame, aliases, &mentioned)?;
+                let nodes = find(role, frame, given_names, aliases, &mentioned)?;
                 let nodes: Vec<&str> = nodes.iter().map(|node| &*names[node.index()]).collect();
                 text += &nodes.join(",");
             }

@@ -60,6 +60,7 @@ pub fn section_text(section: &Section) -> Vec<Said> {
 /// role's name is shown instead. Nodes get the readable names that they have in `player`.
 pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, aliases: &NamedNodes) -> Vec<Speech> {
     let names = player.map_or(&[][..], Player::node_titles);
+    let given_names = player.map_or(&[][..], |player| player.world().short_titles());
     let titled =
         |words: &String| player.map_or_else(|| words.clone(), |player| player.names().with_titles(words));
     let piece = |piece: &Inline| match piece {
@@ -68,7 +69,7 @@ pub fn line_of(line: &[Inline], frame: &Frame, player: Option<&Player>, aliases:
         Inline::Strong(words) => Speech::Strong(titled(words)),
         Inline::Code(words) => Speech::Code(words.clone()),
         Inline::Link { target, text: words } => Speech::Link { target: target.clone(), text: words.clone() },
-        Inline::Role(role) => match roles::find(role, frame, aliases, &[]) {
+        Inline::Role(role) => match roles::find(role, frame, given_names, aliases, &[]) {
             Ok(nodes) => {
                 let nodes: Vec<&str> = nodes.iter().map(|node| &*names[node.index()]).collect();
                 Speech::Node(nodes.join(", "))
