@@ -7,7 +7,7 @@ use crate::open;
 use netsplit_catalogue::route::{self, LessonSource};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::scenario::{Scenario, query};
-use netsplit_lesson_format::{Action, Lesson};
+use netsplit_lesson_format::{Action, Lesson, normalise};
 use netsplit_sim::{Input, Micros, TimedInput, When, parse_fixed_point};
 use netsplit_text::t;
 
@@ -31,6 +31,7 @@ impl InlineExample {
     /// # Errors
     /// Returns the first mistake, with its line.
     pub fn read(text: &str, address: &str) -> Result<Self, String> {
+        let text = normalise(text);
         let (lab, query) = address.split_once('?').unwrap_or((address, ""));
         let lab = lab.trim_start_matches(['#', '/']);
         let header = if text.starts_with("---") { String::new() } else { front_matter(lab, query) };
