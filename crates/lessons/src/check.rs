@@ -47,7 +47,7 @@ pub fn findings(text: &str, stage: StageTexts) -> Vec<Finding> {
     let readable = found.is_empty();
     let [.., rule_place, terms_place] = lesson.places;
     let is_example = lesson.is_example();
-    match open::player(&lesson) {
+    match open::player_with_any_goals(&lesson) {
         Ok(player) => {
             found.extend(lesson.steps.iter().flat_map(|step| check_step(step, &player, is_example)));
             found.extend(objections(&lesson, &player));
@@ -79,7 +79,7 @@ pub fn findings(text: &str, stage: StageTexts) -> Vec<Finding> {
 
 /// Returns the errors that show without playing a lesson, such as a wait for something that its lab never tells.
 pub fn mistakes(lesson: &Lesson) -> Vec<Finding> {
-    let Ok(player) = open::player(lesson) else { return Vec::new() };
+    let Ok(player) = open::player_with_any_goals(lesson) else { return Vec::new() };
     let findings = lesson.steps.iter().flat_map(|step| check_step(step, &player, lesson.is_example()));
     findings.filter(|finding| !finding.warning).collect()
 }
@@ -218,6 +218,14 @@ fn check_move(item: &Move, player: &Player) -> Vec<Finding> {
     let errors = unreadable.map(|why| why.to_string()).chain(errors).map(|why| finding(why, false));
     let warnings = phrases.iter().filter_map(|phrase| node_name_warning(phrase, nodes));
     errors.chain(warnings.map(|why| finding(why, true))).collect()
+}
+
+/// A reader could try such a task for ever, so a lesson that has one doesn't open.
+pub(crate) fn first_unknown_goal(lesson: &Lesson, player: &Player) -> Option<(SourcePos, String)> {
+    lesson.steps.iter().flat_map(|step| &step.moves).find_map(|one| {
+        let Action::Task(task) = &one.what else { return None };
+        Some((one.place, task.goals.iter().find_map(|goal| unknown_goal(goal, player))?))
+    })
 }
 
 fn unknown_goal(goal: &Goal, player: &Player) -> Option<String> {

@@ -7,7 +7,7 @@ use netsplit_engine::player::{Player, StepSize};
 use netsplit_engine::scenario::given_names::renaming;
 use netsplit_engine::scenario::text::TextError;
 use netsplit_engine::scenario::{ScenarioError, preset};
-use netsplit_lesson_format::Role;
+use netsplit_lesson_format::{Role, tidy};
 use netsplit_sim::{CommandCall, CommandSpec, Input, parse_fixed_point};
 use netsplit_text::t;
 
@@ -65,8 +65,11 @@ pub fn interpret_embed_command(line: &str, player: &Player) -> EmbedCommandActio
 /// # Errors
 /// Fails if the line is neither.
 pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseError> {
-    let line = line.trim();
-    Ok(match line.split_once(' ').map_or((line, ""), |(word, rest)| (word, rest.trim())) {
+    let line = &tidy(line);
+    let (word, rest) = line.split_once(' ').unwrap_or((line, ""));
+    let is_name = renaming(player.world()).first(line) != *line;
+    let word = if is_name { word.to_owned() } else { word.to_lowercase() };
+    Ok(match (word.as_str(), rest) {
         ("play", "") => Msg::SetRunning(true),
         ("pause", "") => Msg::SetRunning(false),
         ("step", "") => Msg::Forward(StepSize::Story),
@@ -78,7 +81,7 @@ pub fn parse_embed_command(line: &str, player: &Player) -> Result<Msg, ParseErro
         ("previous", "") => Msg::Lesson(LessonAction::BackByClicker),
         ("start", "over") => Msg::StartOver,
         ("new", "run") => Msg::NewRun,
-        ("seek", time) => Msg::SeekTime(micros(time).ok_or_else(|| ParseError::Time(line.to_owned()))?),
+        ("seek", time) => Msg::SeekTime(micros(time).ok_or_else(|| ParseError::Time(line.clone()))?),
         ("scenario", id) => Msg::Scene(scene(player, id)?),
         ("move", what) => move_node(what, player).map_err(ParseError::Move)?,
         _ => match <[Input; 1]>::try_from(read_inputs(line, player)?) {

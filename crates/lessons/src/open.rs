@@ -1,11 +1,12 @@
 //! Sets up the run that a lesson starts with.
 
+use crate::check;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::resolve;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, Setup, mark_as_example};
 use netsplit_engine::scenario::given_names::parse_input;
-use netsplit_engine::scenario::text::TextError;
+use netsplit_engine::scenario::text::{TextError, parse_setting};
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset, silence};
 use netsplit_lesson_format::{Lesson, SourcePos};
 use netsplit_sim::{GivenLine, SettingError, StateField, TimedInput, When};
@@ -34,13 +35,25 @@ pub enum Why {
     /// The delay between sites at this position can't be read.
     #[error("{1}")]
     Delay(SourcePos, Box<TextError>),
+    /// A task has a goal that can never be reached, for this reason.
+    #[error("{0}")]
+    Goal(String),
 }
 
 /// Creates a player at the start of a lesson's run.
 ///
 /// # Errors
-/// Fails if the lesson's lab, scenario or settings are invalid.
+/// Fails if the lesson's lab, scenario, settings or goals are invalid.
 pub fn player(lesson: &Lesson) -> Result<Player, OpenError> {
+    let player = player_with_any_goals(lesson)?;
+    match check::first_unknown_goal(lesson, &player) {
+        Some((place, why)) => Err(OpenError { place, why: Why::Goal(why) }),
+        None => Ok(player),
+    }
+}
+
+/// Like [`player`], for a caller that lists all of a lesson's mistakes.
+pub(crate) fn player_with_any_goals(lesson: &Lesson) -> Result<Player, OpenError> {
     let [lab, scenario, settings, ..] = lesson.places;
     in_lab(lesson).map_err(|why| {
         let place = match &why {
@@ -84,7 +97,8 @@ fn in_lab(lesson: &Lesson) -> Result<Player, Why> {
     };
     run.seed = lesson.seed.unwrap_or(run.seed);
     for (key, value) in &lesson.settings {
-        run.settings.set(key, lab.param(key)?.parse(value)?);
+        let (key, value) = parse_setting(lab, key, value)?;
+        run.settings.set(key, value);
     }
     run.settings.give(lesson.given.iter().map(|(_, line)| GivenLine::new(line)));
     if !lesson.given.is_empty() {

@@ -20,7 +20,7 @@ pub use step::{Choice, Content, Step};
 use crate::check::Finding;
 use netsplit_engine::player::{Player, queries};
 use netsplit_engine::scenario::Scenario;
-use netsplit_lesson_format::{Lesson, Staging, read};
+use netsplit_lesson_format::{Lesson, Staging, normalise, read};
 use netsplit_text::t;
 
 /// The longest text, in bytes.
@@ -65,9 +65,11 @@ impl Example {
     /// Returns the mistakes that keep the text from being read.
     pub fn read(text: &str) -> Result<Self, Vec<Finding>> {
         let lesson = read_lesson(text)?;
+        let text = normalise(text);
         let mut lines: Vec<&str> = text.lines().collect();
-        let body = 1 + lines.iter().skip(1).position(|line| *line == "---").unwrap_or(0);
-        let front = lines[1..body].iter().map(|line| (*line).to_owned()).collect();
+        let mut rules = (0..lines.len()).filter(|line| lines[*line] == "---");
+        let (start, body) = rules.next().zip(rules.next()).unwrap_or_default();
+        let front = lines[..body].iter().skip(start + 1).map(|line| (*line).to_owned()).collect();
         let mut titles = (body..lines.len()).filter(|line| is_title(&lines, *line));
         let title_line = titles.next();
         let end = titles.next().unwrap_or(lines.len());
@@ -216,7 +218,8 @@ pub fn run_so_far(player: &Player) -> Scenario {
 }
 
 fn is_title(lines: &[&str], line: usize) -> bool {
-    let fences = || lines[..line].iter().filter(|line| line.starts_with(FENCE)).count();
+    let fences =
+        || lines[..line].iter().filter(|line| line.starts_with(FENCE) || line.starts_with("~~~")).count();
     lines[line].starts_with("# ") && fences() % 2 == 0
 }
 

@@ -73,6 +73,11 @@ impl Playthrough {
         &self.highlights
     }
 
+    /// Returns the short name of each node, and the name that readers see.
+    pub fn nodes(&self) -> impl Iterator<Item = (&String, &String)> {
+        self.player.node_names().iter().zip(self.player.node_titles())
+    }
+
     /// Returns the run before the first step.
     pub fn start(&self) -> &Scenario {
         &self.start

@@ -1,7 +1,9 @@
 //! One step of an example: the script that leads to its instant, and what it says there.
 
 use super::{DIRECTIVES, FENCE, directive_block};
-use netsplit_lesson_format::{self as format, Action, Answers, Block, Inline, Lesson, Move};
+use netsplit_lesson_format::{
+    self as format, Action, Answers, Block, Inline, Lesson, Move, is_mistyped_rule,
+};
 
 /// What a step says.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -129,7 +131,7 @@ impl Step {
             Body::Handwritten(source) => blocks.push(source.clone()),
             Body::Plain(content) if content.choices.is_empty() => {
                 blocks.extend(directive_block(&self.script));
-                blocks.extend(Some(escape(&content.text)).filter(|text| !text.is_empty()));
+                blocks.extend(Some(escape_caption(&content.text)).filter(|text| !text.is_empty()));
             }
             Body::Plain(content) => {
                 blocks.extend(directive_block(&[self.script.clone(), content.question_lines()].concat()));
@@ -223,6 +225,16 @@ pub(super) fn escape(text: &str) -> String {
         }
     }
     out
+}
+
+/// Like [`escape`]. On a line of its own, a dash would be taken for a mistyped `---`.
+fn escape_caption(text: &str) -> String {
+    let line = escape(text);
+    if is_mistyped_rule(&line) {
+        line.chars().map(|dash| format!("&#{};", u32::from(dash))).collect::<Vec<_>>().concat()
+    } else {
+        line
+    }
 }
 
 pub(super) fn unescape(line: &str) -> String {
