@@ -2,6 +2,7 @@
 
 use crate::input;
 use crate::say::complain;
+use netsplit_catalogue::file::FileKind;
 use netsplit_catalogue::file::problems::{SourcePos, problems};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
@@ -92,21 +93,21 @@ impl Entry {
     }
 }
 
-fn has_extension(name: &str, wanted: &str) -> bool {
-    Path::new(name).extension().is_some_and(|extension| extension.eq_ignore_ascii_case(wanted))
-}
-
 fn check_argument(name: &str) -> Result<Vec<Entry>, String> {
     if name.contains('#') && !Path::new(name).exists() {
         let short: String = name.chars().take(40).collect();
         return Ok(link(name, &short, 1));
     }
     let text = input::text(name)?;
-    if has_extension(name, "md") {
-        return Ok(lesson(name, &text));
-    }
-    if has_extension(name, "json") || text.trim_start().starts_with('{') {
-        return Ok(scenario(name, &text));
+    match FileKind::of(name, text.as_bytes()) {
+        FileKind::Example => return Ok(lesson(name, &text)),
+        FileKind::Scenario | FileKind::OtherJson | FileKind::Failure => return Ok(scenario(name, &text)),
+        FileKind::Protocol | FileKind::Module => {
+            return Err(format!(
+                "{name} is a program. Only lessons, scenario files and links can be checked"
+            ));
+        }
+        FileKind::OtherText => {}
     }
     let lines = (1..).zip(text.lines()).filter(|(_, line)| !line.trim().is_empty());
     let links: Vec<Entry> = lines.flat_map(|(line, text)| link(text.trim(), name, line)).collect();

@@ -4,6 +4,8 @@ use crate::changes::{Changes, check_messages, misfit};
 use crate::extras::playground::read_protocol;
 use crate::extras::programs::load_module;
 use crate::input;
+use netsplit_catalogue::file::FileKind;
+use netsplit_catalogue::file::problems::problems;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{file, resolve};
@@ -119,11 +121,8 @@ impl Which {
     pub fn log_file(&self) -> Option<&Path> {
         let name = &self.source.what;
         let path = Path::new(&self.source.what);
-        let is_source = is_protocol(name)
-            || self.source.is_module_file()
-            || path.extension().is_some_and(|it| it.eq_ignore_ascii_case("md"));
-        (name == "-" || path.is_file() && find_lab(name).is_err() && !is_source && !is_scenario(path))
-            .then_some(path)
+        let is_log = || matches!(input::kind(name), FileKind::OtherJson | FileKind::OtherText);
+        (name == "-" || path.is_file() && find_lab(name).is_err() && is_log()).then_some(path)
     }
 
     /// The example or lesson that the argument names, if it does, with the seed and the settings of the options.
@@ -217,21 +216,27 @@ impl Source {
 
     /// Whether the arguments are about a WebAssembly module.
     pub fn has_module(&self) -> bool {
-        self.bin.is_some() || self.is_module_file() || self.module_lab().is_some()
+        self.bin.is_some() || self.kind() == Some(FileKind::Module) || self.module_lab().is_some()
     }
 
-    fn is_module_file(&self) -> bool {
-        Path::new(&self.what).extension().is_some_and(|extension| extension == "wasm")
+    /// The kind of the file that the argument names, if it names one.
+    fn kind(&self) -> Option<FileKind> {
+        (!self.is_link() && is_file(&self.what)).then(|| input::kind(&self.what))
+    }
+
+    /// A file's name can have a `#` too.
+    fn is_link(&self) -> bool {
+        self.what.contains('#') && !Path::new(&self.what).exists()
     }
 
     /// The ID of the lab in the link or scenario file, if it is a module's.
     fn module_lab(&self) -> Option<String> {
-        let id = if let Some((_, hash)) = self.what.split_once('#') {
+        let id = if let Some((_, hash)) = self.what.split_once('#').filter(|_| self.is_link()) {
             route::lab_ids(hash).pop()?
         } else {
             // A pipe can be read only once.
             let path = Some(Path::new(&self.what)).filter(|path| path.is_file())?;
-            let file: serde_json::Value = serde_json::from_slice(&input::bytes(path).ok()?).ok()?;
+            let file: serde_json::Value = serde_json::from_str(&input::text(path).ok()?).ok()?;
             file["lab"].as_str()?.to_owned()
         };
         id.starts_with(MODULE_PREFIX).then_some(id)
@@ -239,7 +244,7 @@ impl Source {
 
     fn start(&self) -> Result<Start, String> {
         let named = self.scenario.as_deref();
-        if is_protocol(&self.what) {
+        if self.kind() == Some(FileKind::Protocol) {
             let lab = read_protocol(&self.what, self.exercise.as_deref())?;
             // Replaying a saved failure with new code shows whether the bug is fixed.
             let run = match named {
@@ -257,7 +262,7 @@ impl Source {
             }
             return read_example(&text.map_err(|why| why.to_string())?, LINK_NAME);
         }
-        if let Some((_, hash)) = self.what.split_once('#') {
+        if let Some((_, hash)) = self.what.split_once('#').filter(|_| self.is_link()) {
             return match route::parse(hash).map_err(|why| why.to_string())? {
                 Route::Lab(scenario) if named.is_none() => Ok((*scenario).into()),
                 Route::Lab(_) => Err("--scenario can't be used with a link".to_owned()),
@@ -282,20 +287,6 @@ impl Source {
     }
 }
 
-/// Whether the path has the extension of a JavaScript protocol.
-fn is_protocol(path: &str) -> bool {
-    Path::new(path).extension().is_some_and(|extension| extension == "js" || extension == "mjs")
-}
-
-/// Whether a file looks like a scenario. A trace also names its version and its lab, but has Lamport clocks.
-fn is_scenario(path: &Path) -> bool {
-    // A log can be far larger than any scenario.
-    const HEAD_BYTES: usize = 16 << 20;
-    let head = std::fs::File::open(path).and_then(|file| input::head(file, HEAD_BYTES)).unwrap_or_default();
-    let text = String::from_utf8_lossy(&head);
-    text.contains("\"version\"") && text.contains("\"lab\"") && !text.contains("\"lamport\"")
-}
-
 /// A scenario that plays a challenge and its solution.
 fn solved(lab: &Lab, id: &str) -> Result<Scenario, String> {
     let mut scenario = preset::from_challenge(lab, id).map_err(|why| why.to_string())?;
@@ -316,10 +307,16 @@ fn is_file(name: &str) -> bool {
 
 fn read(name: &str) -> Result<Start, String> {
     let text = input::text(name)?;
-    if text.trim_start().starts_with('{') {
-        return file::read(&text).map(Start::from).map_err(|why| format!("{name}: {why}"));
+    if !matches!(
+        FileKind::of(name, text.as_bytes()),
+        FileKind::Scenario | FileKind::OtherJson | FileKind::Failure
+    ) {
+        return read_example(&text, name);
     }
-    read_example(&text, name)
+    file::read(&text).map(Start::from).map_err(|_| {
+        let mistakes = problems(&text).into_iter().map(|it| Finding::error(it.place, it.why.to_string()));
+        listed(&mistakes.collect::<Vec<_>>(), name)
+    })
 }
 
 /// Reads an example or a lesson. `name` says where the text comes from.

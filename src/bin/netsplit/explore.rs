@@ -128,6 +128,7 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         any_fault: args.any_fault,
         seed: args.seed,
     };
+    crate::output::check(args.output.as_deref().as_slice())?;
     let search = resolve::search(&question).map_err(|why| why.to_string())?;
     let (runs, seconds) = limits(&search, args);
     let mut tried = tried(&question, runs, seconds, args);
@@ -142,8 +143,7 @@ pub fn explore(args: &Args) -> Result<(String, ExitCode), String> {
         *found = shrinker.best().clone();
     }
     if let (Some(path), Some(found)) = (&args.output, &tried.found) {
-        let file = scenario_file(found)?;
-        std::fs::write(path, file).map_err(|why| format!("cannot write {}: {why}", path.display()))?;
+        crate::output::write_whole(path, scenario_file(found)?.as_bytes())?;
     }
     let code = if tried.found.is_some() { ExitCode::from(1) } else { ExitCode::SUCCESS };
     let output = if args.json { to_json(&search, &tried, args)? } else { to_text(&search, &tried)? };

@@ -41,6 +41,7 @@ pub fn judge(
     json: bool,
 ) -> Result<(String, ExitCode), String> {
     let file = file::read(bytes).map_err(|why| format!("{shown}: {why}"))?;
+    crate::judge::check_not_empty(shown, &file.processes)?;
     crate::progress::begin("checking the transactions");
     let judged = transactions::judge(&file.history);
     let (status, order, why) = match judged.verdict(level, steps) {

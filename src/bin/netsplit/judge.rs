@@ -131,22 +131,37 @@ struct Part {
 /// Checks a history and returns the text to print and the exit code.
 pub fn judge(args: &Args) -> Result<(String, ExitCode), String> {
     let shown = args.file.display();
-    let bytes = || input::bytes_or_stdin(&args.file);
+    let text = || input::text_or_stdin(&args.file);
     match (args.model, args.consistency, args.level) {
         (DataModel::Transactions, Some(_), _) => {
             Err("--consistency doesn't apply to transactions. Use --level instead".to_owned())
         }
-        (DataModel::Transactions, None, level) => {
-            isolation::judge(&shown, &bytes()?, level.unwrap_or(Level::Serializable), steps(args), args.json)
-        }
+        (DataModel::Transactions, None, level) => isolation::judge(
+            &shown,
+            text()?.as_bytes(),
+            level.unwrap_or(Level::Serializable),
+            steps(args),
+            args.json,
+        ),
         (DataModel::Objects(_), _, Some(_)) => Err("--level is for --model transactions".to_owned()),
         (DataModel::Objects(model), consistency, None) => {
             let failed_cas = if args.failed_cas_compared { FailedCas::Compared } else { FailedCas::NoEffect };
-            let file =
-                events::read_with(&bytes()?, model, failed_cas).map_err(|why| format!("{shown}: {why}"))?;
+            let file = events::read_with(text()?.as_bytes(), model, failed_cas)
+                .map_err(|why| format!("{shown}: {why}"))?;
+            check_not_empty(&shown, &file.processes)?;
             Ok(operations(args, &file, consistency.unwrap_or(Consistency::Linearizable)))
         }
     }
+}
+
+/// Fails if a history has no client. It is consistent, but far more likely the output of a command that has failed.
+pub fn check_not_empty(shown: &dyn std::fmt::Display, processes: &[String]) -> Result<(), String> {
+    if processes.is_empty() {
+        return Err(format!(
+            "{shown}: the history is empty. Check the command or the test that should have written it"
+        ));
+    }
+    Ok(())
 }
 
 /// Converts `--limit` for checkers that count steps. A step costs about a hundredth as much as a

@@ -1,9 +1,9 @@
 //! `netsplit run`.
 
 use crate::common::{Which, check_reached, short_id};
-use crate::progress;
 use crate::table::field;
 use crate::why::Explanation;
+use crate::{output, progress};
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::route;
 use netsplit_checkers::clients::whole_history;
@@ -83,19 +83,24 @@ struct Ran {
 /// Runs a lab and returns the text to print.
 pub fn run(args: &Args) -> Result<String, String> {
     let scenario = args.which.until("--until", args.until.as_deref())?;
+    let paths = [&args.trace, &args.shiviz, &args.history].map(Option::as_deref);
+    output::check(&paths.into_iter().flatten().collect::<Vec<_>>())?;
     if args.trace.is_some() || args.shiviz.is_some() || args.transcript {
         return recorded(&scenario, args);
     }
-    finish(scenario, args)
+    finish(scenario, Vec::new(), args)
 }
 
-/// Runs the scenario and returns its report.
-fn finish(scenario: Scenario, args: &Args) -> Result<String, String> {
+/// The files to write, each with its text.
+type Files<'a> = Vec<(&'a Path, String)>;
+
+/// Runs the scenario, writes the files and returns the report.
+fn finish<'a>(scenario: Scenario, files: Files<'a>, args: &'a Args) -> Result<String, String> {
     let ran = ran(scenario)?;
     if let Some(why) = ran.world.stuck_explanation() {
         return Err(why);
     }
-    write_history(&*ran.world, args)?;
+    write_with_history(files, &*ran.world, args)?;
     let asked = args.why.as_deref().filter(|_| !progress::is_interrupted());
     let why = asked.map(|what| Explanation::new(ran.lab, &ran.scenario, what)).transpose()?;
     Ok(if args.json {
@@ -105,14 +110,12 @@ fn finish(scenario: Scenario, args: &Args) -> Result<String, String> {
     })
 }
 
-fn write_history(world: &dyn Sim, args: &Args) -> Result<(), String> {
-    let Some(path) = &args.history else { return Ok(()) };
-    let (history, names) = whole_history(world);
-    save(path, &events::write(&history, &names))
-}
-
-fn save(path: &Path, text: &str) -> Result<(), String> {
-    std::fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))
+fn write_with_history<'a>(mut files: Files<'a>, world: &dyn Sim, args: &'a Args) -> Result<(), String> {
+    if let Some(path) = &args.history {
+        let (history, names) = whole_history(world);
+        files.push((path, events::write(&history, &names)));
+    }
+    output::write_all(&files)
 }
 
 /// Runs the scenario with a full trace, which `--trace`, `--shiviz` and `--transcript` need.
@@ -126,17 +129,18 @@ fn recorded(scenario: &Scenario, args: &Args) -> Result<String, String> {
     if let Some(why) = player.world().stuck_explanation() {
         return Err(why);
     }
+    let mut files = Files::new();
     if let Some(path) = &args.trace {
-        save(path, &text_export::json(&player))?;
+        files.push((path, text_export::json(&player)));
     }
     if let Some(path) = &args.shiviz {
-        save(path, &text_export::shiviz(&player).map_err(|why| why.to_string())?)?;
+        files.push((path, text_export::shiviz(&player).map_err(|why| why.to_string())?));
     }
     if args.transcript {
-        write_history(player.world(), args)?;
+        write_with_history(files, player.world(), args)?;
         return Ok(transcript::print(player.lab(), player.trace(), player.world()));
     }
-    finish(scenario.clone(), args)
+    finish(scenario.clone(), files, args)
 }
 
 /// Runs to the scenario's final moment and records only what the report needs.

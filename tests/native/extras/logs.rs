@@ -134,3 +134,12 @@ fn a_partition_is_a_labelled_interval_with_the_stale_read_inside() {
     let (_, svg, _) = run_cli(&["render", path, "--show", "diagram"]);
     assert!(svg.contains(">Partition: n1 | n2 n3</text>"), "{svg}");
 }
+
+#[test]
+fn a_log_is_read_with_any_byte_order_mark_line_ends_and_spaces_and_a_malformed_one_is_refused() {
+    let wide = crate::files::utf16("\u{feff}S0 became leader T1\rS1\u{a0}became leader T1", u16::to_le_bytes);
+    let folder =
+        crate::files::Folder::with("logs", &[("a.log", &wide), ("b.log", b"S0 hello\nS1 Z\xfcrich")]);
+    assert!(folder.run("open a.log").1.contains("Two leaders in term 1: S0 and S1."));
+    folder.assert_refused("open b.log", "line 2 isn't text in UTF-8");
+}

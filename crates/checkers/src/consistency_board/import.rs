@@ -27,6 +27,8 @@ pub enum NotOnBoard {
     /// The history needs more bars than a board can hold.
     #[error("{}", t!("the history needs {count} bars, but the board has room for {most}. Open a shorter one", count = .0, most = BARS_MAX))]
     TooMany(usize),
+    #[error("{}", t!("the history is empty. Open one with at least one operation"))]
+    Empty,
     /// The file could not be parsed.
     #[error("{0}")]
     File(String),
@@ -139,6 +141,9 @@ pub fn of_file(bytes: &[u8]) -> Result<Board, NotOnBoard> {
     let are_transactions = bytes.windows(4).any(|part| part == b"txn\"");
     if !are_transactions {
         let file = events::read(bytes, Model::KeyValue).map_err(|why| unreadable(&why))?;
+        if file.processes.is_empty() {
+            return Err(NotOnBoard::Empty);
+        }
         return of_history(&file.history, |process| &file.processes[process as usize]);
     }
     let file = file::read(bytes).map_err(|why| unreadable(&why))?;

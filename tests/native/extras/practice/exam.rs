@@ -174,3 +174,20 @@ fn invalid_arguments_are_refused_with_advice() {
         assert!(why.contains(complaint), "{arguments}: {why}");
     }
 }
+
+#[test]
+fn without_a_seed_each_exam_is_new_and_can_be_made_again() {
+    let folder = crate::files::Folder::with("exam", &[("notes", b"")]);
+    let seed_of = |name: &str| {
+        let (_, printed) = folder.run(&format!("exam --kinds ring:1 -o {name}"));
+        let exam: Value = serde_json::from_str(&folder.read(&format!("{name}/exam.json"))).unwrap();
+        let seed = exam["seed"].to_string().replace('"', "");
+        assert!(seed.len() == 15 && printed.contains(&format!("`--seed {seed}`")), "{printed}");
+        seed
+    };
+    let seed = seed_of("a");
+    assert_ne!(seed, seed_of("b"));
+    folder.assert_refused("exam --kinds ring:1 -o a", "already holds an exam");
+    assert_eq!(folder.run(&format!("exam --kinds ring:1 -o b --seed {seed}")).0, 0);
+    assert_eq!(folder.read("a/solutions.md"), folder.read("b/solutions.md"));
+}

@@ -95,3 +95,17 @@ fn the_command_line_names_whatever_it_skips_in_a_folder() {
     assert_eq!(files, ["./.ann", "./bob", "./cy"]);
     assert_eq!(report["marked"][0]["files"], json!(["./.txt"]));
 }
+
+#[test]
+fn the_marks_never_replace_a_hand_in() {
+    let it = homework(ELECTIONS);
+    let ann = file(&it, &hand_in(&it, "ann", |_, _| true)).1;
+    let folder = crate::files::Folder::with("mark", &[("in/ann.txt", &ann)]);
+    let mark = |rest: &str| format!("mark {} {rest}", it.address());
+    for rest in ["in/ann.txt -o in/ann.txt", "in -o new.csv --gradebook ./in/ann.txt"] {
+        folder.assert_refused(&mark(rest), "this command reads that file");
+    }
+    folder.assert_refused(&mark("in -o new.csv --gradebook new.csv"), "two options name that file");
+    assert_eq!(folder.read("in/ann.txt").as_bytes(), ann);
+    assert!(!folder.0.join("new.csv").exists());
+}

@@ -3,12 +3,12 @@
 use crate::common::parse_time;
 use crate::judge::count;
 use crate::table::field;
+use netsplit_catalogue::file::FileKind;
 use netsplit_logs::{ImportError, Log, Outcome, Pattern, Query, Run, TextFilter, shortened};
 use netsplit_text::{noun, t, tr};
 use serde_json::{Value, json};
 use std::fmt::Write;
-use std::io::Read;
-use std::path::{Path, PathBuf};
+use std::path::PathBuf;
 
 const EVENT_LETTERS_MAX: usize = 140;
 /// How many faults a run's summary lists.
@@ -90,7 +90,8 @@ impl LogOptions {
     pub fn read(&self, paths: &[PathBuf]) -> Result<(Log, Option<usize>), String> {
         let pattern =
             self.regex.as_deref().map(Pattern::new).transpose().map_err(|why| format!("--regex: {why}"))?;
-        let files = paths.iter().map(|path| Ok((path.display().to_string(), text(path)?)));
+        let files =
+            paths.iter().map(|path| Ok((path.display().to_string(), crate::input::text_or_stdin(path)?)));
         let (text, files) = netsplit_logs::join(files.collect::<Result<_, String>>()?);
         crate::progress::begin(format!("reading {} lines", text.lines().count()));
         let log = netsplit_logs::read_joined(&text, &files, pattern.as_ref())
@@ -108,26 +109,19 @@ impl LogOptions {
     }
 }
 
-/// Reads a file, or standard input for `-`, and stops as soon as the size limit is exceeded.
-pub fn text(path: &Path) -> Result<String, String> {
-    let mut bytes = Vec::new();
-    let file: std::io::Result<Box<dyn Read>> = if path.as_os_str() == "-" {
-        Ok(Box::new(std::io::stdin()))
-    } else {
-        std::fs::File::open(path).map(|file| Box::new(file) as _)
-    };
-    let read = file.and_then(|file| file.take(netsplit_logs::BYTES_MAX as u64 + 1).read_to_end(&mut bytes));
-    if read.map_err(|why| format!("cannot read {}: {why}", path.display()))? > netsplit_logs::BYTES_MAX {
-        return Err(refusal(&[path.to_owned()], &ImportError::TooLarge));
-    }
-    Ok(netsplit_logs::decode(&bytes).into_owned())
-}
-
 fn names(paths: &[PathBuf], separator: &str) -> String {
     paths.iter().map(|path| path.to_string_lossy()).collect::<Vec<_>>().join(separator)
 }
 
 fn refusal(paths: &[PathBuf], why: &ImportError) -> String {
+    if let [path] = paths
+        && matches!(crate::input::kind(&path.to_string_lossy()), FileKind::Example | FileKind::Scenario)
+    {
+        return format!(
+            "{}: this is an example or a scenario file. Play it with `netsplit run`",
+            path.display()
+        );
+    }
     let mut out = format!("{}: {why}", names(paths, ", "));
     if matches!(why, ImportError::Unrecognised | ImportError::Empty) {
         for (format, lines, _) in netsplit_logs::EXAMPLES {

@@ -1,13 +1,17 @@
 //! `netsplit exam`: question sheets and solutions, with different numbers for each student.
 
 use crate::common::SITE;
-use netsplit_engine::scenario::preset::DEFAULT_SEED;
 use netsplit_practice::draw::{Sheets, html, json, markdown, moodle};
 use netsplit_practice::plan::{self, POINTS, Plan, VARIANTS};
 use netsplit_practice::{Exam, Level, kinds};
 use netsplit_text::{t, tr};
 use std::fmt::Write;
+use std::ops::Range;
 use std::path::{Path, PathBuf};
+
+/// The seeds that are picked at random have 15 digits, like the page's. Nobody can try them all.
+const SECRET_SEEDS: Range<u64> = 10_u64.pow(14)..10_u64.pow(15);
+const JSON_NAME: &str = "exam.json";
 
 const EXAMPLES: &str = "\
 Examples:
@@ -17,8 +21,8 @@ Examples:
   # Print a worksheet with an easy and a medium exercise on vector clocks
   netsplit exam --kinds vector-clocks --levels 1,2 --seed 42 --only questions
 
-  # Write 30 variants of an exam to the folder `exam` (use a seed of your own)
-  netsplit exam --kinds elections:2:10,ring:1 --variants 30 --seed 730519846201573 --output exam";
+  # Write 30 variants of an exam to the folder `exam`
+  netsplit exam --kinds elections:2:10,ring:1 --variants 30 --output exam";
 
 #[derive(clap::Args)]
 #[command(after_help = EXAMPLES)]
@@ -52,10 +56,9 @@ pub struct Args {
     /// All variants have the same kinds of exercise, but the numbers in the questions differ.
     #[arg(long, value_name = "N", default_value = "1", requires = "kinds")]
     variants: String,
-    /// Random seed from which the questions are generated [default: 1]
+    /// Random seed from which the questions are generated [default: a random one, which is printed]
     ///
-    /// Anyone who knows the seed can print the solutions. For a real exam, use a random number of about 15
-    /// digits and keep it secret.
+    /// The same seed gives the same exam again. Anyone who knows it can print the solutions, so keep it secret.
     #[arg(long, value_name = "SEED", requires = "kinds")]
     seed: Option<u64>,
     /// Title at the top of each sheet [default: Distributed systems]
@@ -121,13 +124,14 @@ enum Only {
 /// Generates the exam or, without `--kinds`, lists the kinds of exercise.
 pub fn exam(args: &Args) -> Result<String, String> {
     let Some(kinds) = &args.kinds else { return Ok(list()) };
-    let plan = read_plan(kinds, args).map_err(|why| why.to_string())?;
+    let seed = args.seed.map_or_else(|| secret_seed(args), Ok)?;
+    let plan = read_plan(kinds, seed, args).map_err(|why| why.to_string())?;
     crate::progress::begin(format!("generating {} variants", plan.variants));
     let exam = Exam::of(&plan).ok_or("no exercise was found for this seed. Try another seed")?;
     if args.seed.is_none() {
-        crate::say::complain(
-            "netsplit: without --seed, anyone can print the solutions. For a real exam, use a long random number as the seed",
-        );
+        crate::say::complain(format_args!(
+            "netsplit: to get this exam or its solutions again, add `--seed {seed}`. Keep that number secret"
+        ));
     }
     let site = &args.site;
     if let Some(folder) = &args.output {
@@ -151,7 +155,20 @@ pub fn exam(args: &Args) -> Result<String, String> {
     }
 }
 
-fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
+fn secret_seed(args: &Args) -> Result<u64, String> {
+    // The earlier exam might have been handed out, and its solutions would be gone.
+    if let Some(folder) = args.output.as_ref().filter(|folder| folder.join(JSON_NAME).exists()) {
+        return Err(format!(
+            "{} already holds an exam. Choose another folder or, to replace the exam, give a --seed",
+            folder.display()
+        ));
+    }
+    let random =
+        getrandom::u64().map_err(|why| format!("cannot pick a random seed: {why}. Give a --seed"))?;
+    Ok(SECRET_SEEDS.start + random % (SECRET_SEEDS.end - SECRET_SEEDS.start))
+}
+
+fn read_plan(kinds: &str, seed: u64, args: &Args) -> Result<Plan, plan::PlanError> {
     let levels: Vec<Level> =
         args.levels.iter().map(|level| plan::parse_level(level)).collect::<Result<_, _>>()?;
     let points =
@@ -167,23 +184,23 @@ fn read_plan(kinds: &str, args: &Args) -> Result<Plan, plan::PlanError> {
         is_double_sided: args.double_sided,
         items,
         variants,
-        seed: args.seed.unwrap_or(DEFAULT_SEED),
+        seed,
     })
 }
 
 fn write_all(folder: &Path, plan: &Plan, exam: &Exam, site: &str) -> Result<String, String> {
-    let mut files =
-        vec![("exam.json".to_owned(), json(plan, exam, site)), ("moodle.xml".to_owned(), moodle(exam, site))];
+    let mut files = vec![
+        (folder.join(JSON_NAME), json(plan, exam, site)),
+        (folder.join("moodle.xml"), moodle(exam, site)),
+    ];
     for sheets in [Sheets::Questions, Sheets::Key, Sheets::Solutions] {
-        files.push((format!("{}.html", sheets.file_stem()), html(exam, &[sheets], site)));
-        files.push((format!("{}.md", sheets.file_stem()), markdown(exam, &[sheets], site)));
+        files.push((folder.join(format!("{}.html", sheets.file_stem())), html(exam, &[sheets], site)));
+        files.push((folder.join(format!("{}.md", sheets.file_stem())), markdown(exam, &[sheets], site)));
     }
-    let cannot = |path: &Path, why| format!("cannot write {}: {why}", path.display());
-    std::fs::create_dir_all(folder).map_err(|why| cannot(folder, why))?;
+    std::fs::create_dir_all(folder).map_err(|why| format!("cannot write {}: {why}", folder.display()))?;
+    crate::output::write_all(&files)?;
     let mut out = String::new();
-    for (name, text) in files {
-        let path = folder.join(name);
-        std::fs::write(&path, text).map_err(|why| cannot(&path, why))?;
+    for (path, _) in files {
         let _ = writeln!(out, "{}", path.display());
     }
     let _ =
@@ -208,7 +225,7 @@ fn list() -> String {
     }
     let example: Vec<&str> = kinds::ALL.iter().take(2).map(|kind| kind.id).collect();
     out + &format!(
-        "\n{}: netsplit exam --kinds {} --variants 30 --seed 2027 --output exam\n",
+        "\n{}: netsplit exam --kinds {} --variants 30 --output exam\n",
         t!("For example"),
         example.join(",")
     )

@@ -65,31 +65,28 @@ pub fn mark(args: &Args) -> Result<String, String> {
     let mut files = Vec::new();
     for path in &args.hand_ins {
         fs::metadata(path).map_err(|why| format!("cannot read {}: {why}", path.display()))?;
+        crate::input::protect(path);
         list_files(path, &mut files);
     }
     progress::begin("marking the hand-ins");
     for (file, refusal) in files {
+        crate::input::protect(&file);
         let contents = refusal.map_or_else(|| read(&file).ok_or(Refusal::Unreadable), Err);
         marking.add(&file.to_string_lossy(), contents);
         while marking.step() {}
     }
     choose(&mut marking, &args.choose)?;
 
-    if let Some(path) = &args.output {
-        save(path, &csv::spreadsheet(&marking))?;
-    }
+    let marks = args.output.as_ref().map(|path| (path, csv::spreadsheet(&marking)));
+    let gradebook = args.gradebook.as_ref().map(|path| (path, csv::gradebook(&marking)));
+    crate::output::write_all(&marks.into_iter().chain(gradebook).collect::<Vec<_>>())?;
     if let Some(path) = &args.gradebook {
-        save(path, &csv::gradebook(&marking))?;
         // A script that wants only the gradebook might discard the report.
         for warning in marking.gradebook_warnings() {
             say::complain(format_args!("netsplit: {}: {warning}", path.display()));
         }
     }
     Ok(if args.json { format!("{:#}\n", json_report(&marking)) } else { text_report(&marking) })
-}
-
-fn save(path: &Path, text: &str) -> Result<(), String> {
-    fs::write(path, text).map_err(|why| format!("cannot write {}: {why}", path.display()))
 }
 
 fn choose(marking: &mut Marking, files: &[String]) -> Result<(), String> {

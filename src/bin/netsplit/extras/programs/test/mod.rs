@@ -50,6 +50,11 @@ fn run(args: &Args) -> Result<(String, ExitCode), String> {
         looks_further: !args.no_further_runs,
         ..Session::new(plans(args)?)
     };
+    // An argument can be the script that `--bin` interprets.
+    crate::input::protect(&args.bin);
+    args.arguments.iter().filter(|name| Path::new(name).is_file()).for_each(crate::input::protect);
+    let failure = args.replay.is_none().then_some(&*args.output);
+    crate::output::check(&failure.into_iter().chain(args.record.as_deref()).collect::<Vec<_>>())?;
     let subject = Subject::load(args)?;
     let terminal = Terminal {
         subject: &subject,
@@ -78,7 +83,7 @@ fn run(args: &Args) -> Result<(String, ExitCode), String> {
 
 fn plans(args: &Args) -> Result<Plans, String> {
     if let Some(path) = &args.replay {
-        let plan = Plan::from_json(&crate::extras::logs::open::text(path)?);
+        let plan = Plan::from_json(&crate::input::text_or_stdin(path)?);
         return plan.map(Plans::Saved).map_err(|why| format!("{}: {why}", path.display()));
     }
     let options = args.settings.options()?;
@@ -134,7 +139,9 @@ impl Host for Terminal<'_> {
 
 /// Returns the file's name if it was written. The verdict is worth printing either way.
 fn save(path: &Path, text: &str) -> Option<String> {
-    let name = path.display().to_string();
-    let complain = |why| crate::say::complain(format_args!("netsplit: cannot write {name}: {why}"));
-    std::fs::write(path, text).map_err(complain).ok().map(|()| name)
+    let complain = |why| crate::say::complain(format_args!("netsplit: {why}"));
+    crate::output::write_whole(path, text.as_bytes())
+        .map_err(complain)
+        .ok()
+        .map(|()| path.display().to_string())
 }
