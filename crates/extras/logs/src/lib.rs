@@ -44,22 +44,6 @@ pub const BYTES_MAX: usize = 100_000_000;
 pub const LINES_MAX: usize = 800_000;
 const RUNS_MAX: usize = 5_000;
 
-/// Decodes a file as UTF-8 or as UTF-16, which PowerShell's `>` writes. Invalid bytes become U+FFFD.
-pub fn decode(bytes: &[u8]) -> Cow<'_, str> {
-    let utf16 = |rest: &[u8], unit: fn([u8; 2]) -> u16| {
-        let units: Vec<u16> = rest.as_chunks().0.iter().copied().map(unit).collect();
-        Cow::Owned(String::from_utf16_lossy(&units))
-    };
-    match bytes {
-        [0xff, 0xfe, rest @ ..] => utf16(rest, u16::from_le_bytes),
-        [0xfe, 0xff, rest @ ..] => utf16(rest, u16::from_be_bytes),
-        [0xef, 0xbb, 0xbf, rest @ ..] | rest => {
-            // Checking first is several times faster for a valid file.
-            str::from_utf8(rest).map_or_else(|_| String::from_utf8_lossy(rest), Cow::Borrowed)
-        }
-    }
-}
-
 /// Parses a log using `pattern` if given, or otherwise by detecting its format.
 ///
 /// # Errors

@@ -139,8 +139,28 @@ fn statement<'a>(message: &'a str, words: &[&'a str], term_column: Option<u64>) 
         ["disconnected"] => Fact::Fault(Fault::Disconnect),
         ["reconnected"] => Fact::Fault(Fault::Reconnect),
         _ if runner::is_panic(message) => Fact::Fatal { reason: message },
+        _ if is_about_term_zero(message) => Fact::TermZero,
         _ => return None,
     })
+}
+
+/// Whether a message gives 0 as the server's own term, and not as that of a log entry or of another node.
+fn is_about_term_zero(message: &str) -> bool {
+    if !message.contains('0') {
+        return false;
+    }
+    let message = message.to_ascii_lowercase();
+    let words: Vec<&str> =
+        message.split(|letter: char| !letter.is_ascii_alphanumeric()).filter(|it| !it.is_empty()).collect();
+    let mut terms = words.iter().enumerate().filter_map(|(place, word)| match *word {
+        "term" | "currentterm" => words.get(place + 1).copied(),
+        _ => word.strip_prefix('t').filter(|number| is_number(number)),
+    });
+    let is_of_other = |word: &&str| {
+        matches!(*word, "last" | "prev" | "previous" | "entry" | "index")
+            || word.strip_prefix(['s', 'n']).is_some_and(is_number)
+    };
+    terms.next() == Some("0") && terms.all(|term| term == "0") && !words.iter().any(is_of_other)
 }
 
 /// Parses `T3`, `term 3` or `term=3` at the start of `words`.

@@ -38,6 +38,8 @@ pub struct Message<'a> {
 pub enum Fact<'a> {
     /// The server is in this term.
     Term(u64),
+    /// The server mentions term 0, as many do when they are created.
+    TermZero,
     Became {
         role: Role,
         term: Option<u64>,

@@ -65,7 +65,11 @@ pub async fn read(
     pattern: Option<&Pattern>,
     progress: &Progress,
 ) -> Result<Log, ImportError> {
-    let text = without_colours(text);
+    let mut text = without_colours(text);
+    // A log that has been copied from a web page or a chat has no-break spaces.
+    if text.contains('\u{a0}') {
+        text = text.replace('\u{a0}', " ").into();
+    }
     let (format, mut lines) = if let Some(pattern) = pattern {
         (Format::Custom, custom::read(&text, files, pattern, progress).await.ok_or(ImportError::NoMatch)?)
     } else if let Some(lines) = course::read(&text, files, progress).await {

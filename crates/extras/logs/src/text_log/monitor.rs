@@ -18,8 +18,8 @@ pub const DIFFERENT_COMMANDS: &str = "different-commands";
 #[derive(Default)]
 struct Server {
     role: Option<Role>,
-    /// The term in which the server last changed its role since it started.
-    role_term: Option<u64>,
+    /// The term in which the server last changed its role or voted since it started.
+    term: Option<u64>,
     /// The event at which the server last changed its commit index since it started.
     committed_at: Option<u32>,
 }
@@ -39,8 +39,8 @@ pub struct Monitor {
     causes: Causes,
     commit_lines: u64,
     apply_lines: u64,
-    /// The latest event at which a running server's term went down, as it does when a new cluster starts.
-    term_drop: Option<u32>,
+    /// The latest event at which a running server's term went down or a test ended. A new cluster might have started there.
+    new_cluster: Option<u32>,
     /// For each kind of finding, the first reason why its check can't be decided.
     doubts: BTreeMap<&'static str, String>,
 }
@@ -55,9 +55,11 @@ impl Monitor {
         }
         match *fact {
             Fact::Term(term) => self.enter_term(builder, event, term),
+            Fact::TermZero => self.note_term(lane, event, 0),
             Fact::Became { role, term } => self.became(builder, event, role, term),
             Fact::Voted { ref candidate, term } => {
                 self.enter_term(builder, event, term);
+                self.note_term(lane, event, term);
                 self.voted(builder, event, candidate, term);
             }
             Fact::CommitIndex { before, now } => {
@@ -67,6 +69,16 @@ impl Monitor {
             Fact::Applied { index, command } => self.applied(builder, event, index, command),
             Fact::Fault(fault) => self.fault(builder, event, lane, fault),
             _ => {}
+        }
+    }
+
+    pub fn end_test(&mut self, event: u32) {
+        self.new_cluster = Some(event);
+    }
+
+    fn note_term(&mut self, lane: u16, event: u32, term: u64) {
+        if self.servers.entry(lane).or_default().term.replace(term) > Some(term) {
+            self.new_cluster = Some(event);
         }
     }
 
@@ -97,12 +109,10 @@ impl Monitor {
 
     fn became(&mut self, builder: &mut Builder, event: u32, role: Role, term: Option<u64>) {
         let lane = builder.run.event(event).lane;
-        let server = self.servers.entry(lane).or_default();
-        if term.is_some() && term < server.role_term {
-            self.term_drop = Some(event);
+        if let Some(term) = term {
+            self.note_term(lane, event, term);
         }
-        server.role = Some(role);
-        server.role_term = term.or(server.role_term);
+        self.servers.entry(lane).or_default().role = Some(role);
         let state = NodeState { glyph: glyph(Some(role), term), health: Health::Up, ..builder.state(lane) };
         builder.set_state(lane, event, state);
         match (role, term) {
@@ -213,7 +223,7 @@ impl Monitor {
     /// Reports a conflict between two lines, unless a new cluster might have started between them.
     fn report(&mut self, builder: &mut Builder, finding: Finding) {
         let first = finding.events[0];
-        if self.term_drop > Some(first) {
+        if self.new_cluster > Some(first) {
             let doubt = t!("They might belong to different tests or different Raft groups.");
             self.doubts
                 .entry(finding.kind)

@@ -69,6 +69,9 @@ impl<'a> Reader<'a> {
         let event = self.builder.event(line.number, line.at.unwrap_or(0), lane, line.topic, line.text);
         self.builder.run.events[event as usize].is_unread = line.is_unread;
         if let Some(kind) = line.runner {
+            if matches!(kind, RunnerLine::End | RunnerLine::FailedSummary | RunnerLine::PassedSummary) {
+                self.monitor.end_test(event);
+            }
             if self.builder.run.title.is_empty() && runner::is_panic(line.text.trim_start()) {
                 self.fatal(event, line.text);
             } else {

@@ -18,11 +18,13 @@ pub enum RunnerLine<'a> {
     Failed,
     /// The closing `FAIL`, which says that at least one test has failed.
     FailedSummary,
+    /// The closing `PASS` or `ok`.
+    PassedSummary,
     /// A message from the test, which gives the reason if the test fails.
     Message,
     /// An error that ends the test, with its reason.
     Fatal,
-    /// A summary or a warning.
+    /// A warning, or part of a stack trace.
     Other,
 }
 
@@ -83,7 +85,9 @@ pub fn read(line: &str) -> Option<RunnerLine<'_>> {
         RunnerLine::Message
     } else if line == "FAIL" || starts(&["FAIL\t"]) {
         RunnerLine::FailedSummary
-    } else if line == "PASS" || starts(&["ok  ", "===", "labgob ", "exit status "]) || is_stack_trace(line) {
+    } else if line == "PASS" || starts(&["ok  "]) {
+        RunnerLine::PassedSummary
+    } else if starts(&["===", "labgob ", "exit status "]) || is_stack_trace(line) {
         RunnerLine::Other
     } else {
         return None;
@@ -147,7 +151,7 @@ impl TestResult {
             RunnerLine::Failed => self.reason = self.reason.or(self.latest_message).or(Some(event)),
             RunnerLine::FailedSummary => self.failed_summary = self.failed_summary.or(Some(event)),
             RunnerLine::End => self.has_passed = true,
-            RunnerLine::Other => {}
+            RunnerLine::PassedSummary | RunnerLine::Other => {}
         }
     }
 

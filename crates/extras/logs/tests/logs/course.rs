@@ -265,3 +265,21 @@ fn lines_that_share_a_whole_second_are_spread_over_it() {
     assert_eq!(times(&"10:00:01.5 S0 waits\n".repeat(4)), (false, vec![0; 4]));
     assert_eq!(times("10:00:01 S0 waits\n10:00:01 S1 waits\n"), (false, vec![0; 2]));
 }
+
+#[test]
+fn two_tests_in_one_log_are_not_accused_of_two_leaders() {
+    let between =
+        |line: &str| format!("S2 became leader T1\nS0 voted for S2 in T1\n{line}\nS0 became leader T1");
+    for text in [
+        file("cases/two-tests-in-one.log"),
+        between("S0 starts (currentTerm=0)"),
+        between("PASS"),
+        between("S0 voted for S1 in T2"),
+    ] {
+        let run = run(&text);
+        assert_eq!((findings(&run), run.checks[0].status), (vec![], CheckStatus::Unknown), "{text}");
+    }
+    for line in ["S0 has last log term 0", "S0 ignores a reply from S1 in T0", "S1 is created with term 0"] {
+        assert_eq!(findings(&run(&between(line))), [("two-leaders", vec![1, 4])], "{line}");
+    }
+}

@@ -1,7 +1,7 @@
 //! Tests with damaged, enormous and hostile files. Each must either be rejected or produce a run that can be
 //! searched and drawn.
 
-use super::{file, read};
+use super::file;
 use netsplit_draw::export::{FigureContent, FigureOptions};
 use netsplit_logs::{Cone, EXAMPLES, ImportError, Pattern, counterpart};
 use netsplit_logs_draw::stage;
@@ -90,7 +90,7 @@ fn randomly_damaged_files_cause_no_panic() {
                     if draw(30) == 0 { bytes.len() } else { (at + draw(1) * draw(30)).min(bytes.len()) };
                 bytes.splice(at..end, piece.bytes());
             }
-            let text = netsplit_logs::decode(&bytes);
+            let text = String::from_utf8_lossy(&bytes);
             assert!(std::panic::catch_unwind(|| exercise(&text)).is_ok(), "{name}, seed {seed}");
         }
     }
@@ -182,10 +182,4 @@ fn the_checks_after_the_last_line_pause_too() {
         let late = percents.iter().filter(|percent| **percent == progress.percent()).count();
         assert!(late >= least, "{late} pauses for {}", &text[..40]);
     }
-}
-
-#[test]
-fn powershells_utf16_is_decoded() {
-    let bytes: Vec<u8> = "\u{feff}000001 INFO S0 hello".encode_utf16().flat_map(u16::to_le_bytes).collect();
-    assert_eq!(read(&netsplit_logs::decode(&bytes)).runs[0].lanes, ["S0"]);
 }
