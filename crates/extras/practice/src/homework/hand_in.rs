@@ -47,6 +47,8 @@ pub enum Refusal {
     /// The text contains no code.
     #[error("{}", t!("No hand-in was found here. Ask for the link or the text file from the homework page."))]
     NoHandIn,
+    #[error("{}", t!("No hand-in was found, and the file isn't text in UTF-8. Save it as UTF-8, or ask for the link."))]
+    NotText,
     /// The code is truncated or corrupt.
     #[error("{}", t!("The hand-in is damaged or incomplete. A new copy of the link or the file is needed."))]
     Damaged,

@@ -5,6 +5,7 @@
 use super::archive::{Archive, Contents, FILE_MAX, MB, is_archive};
 use super::hand_in::{HandIn, Refusal};
 use super::printable;
+use netsplit_catalogue::file::text::decode;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use twox_hash::XxHash64;
 
@@ -172,11 +173,14 @@ fn codes(bytes: &[u8], most: usize) -> Result<Vec<Result<String, Refusal>>, Refu
     if bytes.starts_with(b"PK\x03\x04") {
         return Err(Refusal::NoHandIn);
     }
-    // Codes are ASCII, so dropping the zero bytes is enough to read a file that was saved as UTF-16.
-    let text: String = bytes.iter().filter(|byte| **byte != 0).map(|byte| char::from(*byte)).collect();
+    // Codes are ASCII and have a checksum, so those in an email in some old encoding are safe to mark.
+    let (text, nothing_found) = match decode(bytes) {
+        Ok(text) => (text, Refusal::NoHandIn),
+        Err(why) => (why.readable, Refusal::NotText),
+    };
     // A link on a web page appears twice, as its target and as its text.
     match HandIn::codes_in(&text).take(2 * most + 1).count() {
-        0 => return Err(Refusal::NoHandIn),
+        0 => return Err(nothing_found),
         count if count > 2 * most => return Err(Refusal::TooMany(most)),
         _ => {}
     }

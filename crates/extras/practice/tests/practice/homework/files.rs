@@ -36,7 +36,7 @@ fn hand_ins_are_found_in_an_archive_of_files_and_web_pages() {
         ("Eve_3_assignsubmission_file/bomb.txt", vec![0; 6 << 20]),
         (
             "Cy_4_assignsubmission_file/notepad.txt",
-            link("cy").encode_utf16().flat_map(u16::to_le_bytes).collect(),
+            format!("\u{feff}{}", link("cy")).encode_utf16().flat_map(u16::to_le_bytes).collect(),
         ),
         ("Eve_3_assignsubmission_file/inner.zip", zip(&[("a.txt", link("eve").into_bytes())])),
         ("__MACOSX/._week-3.txt", vec![1]),

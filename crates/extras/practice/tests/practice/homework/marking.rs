@@ -89,7 +89,7 @@ fn a_bad_file_is_listed_with_its_reason_and_spoils_nothing() {
     let from = |other: &Homework| file(other, &hand_in(other, "ann", |_, _| true)).1;
     let text = good.encode();
     let cases = [
-        (b"%PDF-1.7 \xff\xfe".to_vec(), Refusal::NoHandIn),
+        (b"%PDF-1.7 \xff\xfe".to_vec(), Refusal::NotText),
         (text.as_bytes()[..text.len() - 9].to_vec(), Refusal::Damaged),
         (packed(b"[1, 2]"), Refusal::Damaged),
         (packed(&vec![b' '; 2 << 20]), Refusal::Damaged),
