@@ -1,6 +1,7 @@
 //! Fetches files from the site that hosts the page.
 
 use super::window;
+use netsplit_catalogue::file::text;
 use netsplit_text::t;
 use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
@@ -20,15 +21,21 @@ pub enum FetchError {
     /// The file exceeds the size limit. Holds its length in bytes.
     #[error("{}", t!("it has {found} bytes; the limit is {most}. Shorten it", found = .0, most = LENGTH_MAX))]
     TooLong(usize),
+    /// The file isn't text, for this reason.
+    #[error("{0}")]
+    NotText(String),
 }
 
-/// Fetches a file as text.
+/// Fetches somebody's own file as text.
 ///
 /// # Errors
-/// Fails if the request is unsuccessful or the file is too long.
+/// Fails if the request is unsuccessful or the file is too long or malformed.
 pub async fn fetch_text(path: &str) -> Result<String, FetchError> {
-    let text = fetch_long_text(path).await?;
-    if text.len() > LENGTH_MAX { Err(FetchError::TooLong(text.len())) } else { Ok(text) }
+    let bytes = body(path).await?;
+    if bytes.len() > LENGTH_MAX {
+        return Err(FetchError::TooLong(bytes.len()));
+    }
+    text::load(bytes).await.map_err(FetchError::NotText)
 }
 
 /// Fetches one of Netsplit's own files, which can have any length.
@@ -43,8 +50,13 @@ pub async fn fetch_long_text(path: &str) -> Result<String, FetchError> {
 
 /// Fetches one of Netsplit's own binary files.
 pub async fn fetch_bytes(path: &str) -> Option<Vec<u8>> {
-    let buffer = JsFuture::from(fetch(path).await.ok()?.array_buffer().ok()?).await.ok()?;
-    Some(js_sys::Uint8Array::new(&buffer).to_vec())
+    body(path).await.ok()
+}
+
+async fn body(path: &str) -> Result<Vec<u8>, FetchError> {
+    let buffer = fetch(path).await?.array_buffer().map_err(|_| FetchError::Refused)?;
+    let buffer = JsFuture::from(buffer).await.map_err(|_| FetchError::Refused)?;
+    Ok(js_sys::Uint8Array::new(&buffer).to_vec())
 }
 
 async fn fetch(path: &str) -> Result<Response, FetchError> {

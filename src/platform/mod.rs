@@ -5,6 +5,7 @@ mod bookmarks;
 mod channel;
 mod fetch;
 pub mod file_store;
+mod files;
 mod frames;
 mod observe;
 mod panic;
@@ -22,6 +23,7 @@ mod workers;
 pub use bookmarks::{bookmark_on_leaving, follow_bookmark, resuming_address};
 pub use channel::{Channel, open_window, unique_word};
 pub use fetch::{fetch_bytes, fetch_long_text, fetch_text};
+pub use files::{read_bytes, read_text};
 pub use frames::{FrameLoop, FrameSchedule, next_paint};
 pub use observe::{
     AttributeObserver, Listener, SizeObserver, VisibilityObserver, listen, listen_keys, listen_media,

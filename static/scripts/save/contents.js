@@ -8,7 +8,7 @@
 const SITE_ONLY =
   /^(animation|bench|board|catalogue|courses?|dropped_file|editor.*|embed-dialog|example.*|export|find.*|glossary|home|lessons_.+|own_runs|practice.*|programs.*|rules|save|split|systems|talk)$/;
 // A saved file has no embeds, and carries its one lesson ready parsed.
-const FOLDERS_ONLY = /^(embed.*|markdown|slide)$/;
+const FOLDERS_ONLY = /^(embed.*|encodings|markdown|slide)$/;
 const LESSONS_ONLY = /^(lessons?|print)$/;
 const PLAYGROUND_ONLY = /^playground/;
 const BUILT_IN_LABS_ONLY = /^(algorithm|incident.*)$/;

@@ -10,7 +10,6 @@ use netsplit_engine::controls::{Msg, Tab};
 use netsplit_playground::SOURCE_BYTES_MAX;
 use netsplit_playground::samples::{self, EXAMPLES, EXERCISES};
 use netsplit_text::{t, tr};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -138,11 +137,11 @@ async fn open_file(event: Event, exercise: String, dispatch: Callback<Msg>) {
     let field = event.target_unchecked_into::<HtmlInputElement>();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     let fits = file.size() <= SOURCE_BYTES_MAX as f64;
-    let text =
-        if fits { JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()) } else { None };
+    let text = if fits { Some(platform::read_text(&file).await) } else { None };
     field.set_value("");
     match text {
-        Some(text) => platform::go(&format!("#/playground?{}", query_for(&text, &exercise))),
+        Some(Ok(text)) => platform::go(&format!("#/playground?{}", query_for(&text, &exercise))),
+        Some(Err(why)) => dispatch.emit(Msg::ShowError(t!("{file}: {why}.", file = file.name(), why))),
         None => dispatch.emit(Msg::ShowError(t!(
             "{file} can't be opened. Choose a JavaScript file of up to {limit} KB.",
             file = file.name(),

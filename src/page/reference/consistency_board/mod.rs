@@ -303,9 +303,7 @@ fn open_file(event: &web_sys::Event, opened: Callback<Result<Board, String>>) {
     let field = event.target_unchecked_into::<web_sys::HtmlInputElement>();
     let Some(file) = field.files().and_then(|files| files.get(0)) else { return };
     spawn_local(async move {
-        let text = wasm_bindgen_futures::JsFuture::from(file.text()).await;
-        let text = text.ok().and_then(|text| text.as_string());
-        let read = text.ok_or_else(|| t!("can't be read. Try another file").to_owned());
+        let read = crate::platform::read_text(&file).await;
         let board =
             read.and_then(|text| consistency_board::of_file(text.as_bytes()).map_err(|why| why.to_string()));
         opened.emit(board.map_err(|why| t!("{file}: {why}.", file = file.name(), why)));

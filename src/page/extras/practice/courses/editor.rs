@@ -10,7 +10,6 @@ use netsplit_practice::course::{Contents, Course, FILE_BYTES_MAX, SHIPPED, WEEKS
 use netsplit_practice::plan::{INSTRUCTIONS_MAX, TITLE_MAX};
 use netsplit_text::{spoken, t};
 use std::rc::Rc;
-use wasm_bindgen_futures::JsFuture;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
@@ -182,11 +181,12 @@ fn open_file_view(ctx: &Context<Editor>) -> Html {
 }
 
 async fn read_file(file: web_sys::File) -> Result<Course, String> {
-    let fits = file.size() <= FILE_BYTES_MAX as f64;
+    if file.size() > FILE_BYTES_MAX as f64 {
+        return Err(unreadable(&file.name()));
+    }
     let text =
-        if fits { JsFuture::from(file.text()).await.ok().and_then(|text| text.as_string()) } else { None };
-    Course::read(&text.ok_or_else(|| unreadable(&file.name()))?)
-        .map_err(|why| format!("{}, {why}", file.name()))
+        platform::read_text(&file).await.map_err(|why| t!("{file}: {why}.", file = file.name(), why))?;
+    Course::read(&text).map_err(|why| format!("{}, {why}", file.name()))
 }
 
 pub fn unreadable(file: &str) -> String {
