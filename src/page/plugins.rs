@@ -3,6 +3,7 @@
 //! A plugin's plain functions are part of the first download, so all real work is behind a [`Lazy`].
 
 use crate::platform;
+use netsplit_catalogue::file::FileKind;
 use netsplit_catalogue::lazy::{Lazy, LoadFuture};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Selection};
@@ -74,7 +75,7 @@ pub struct WorkbenchProps {
 }
 
 pub struct Programs {
-    pub claim_file: &'static Lazy<ClaimFile>,
+    pub open_file: &'static Lazy<OpenFile>,
     pub load_lab: &'static Lazy<LoadLab>,
     /// The controls beside the title of a module's lab. Other labs get none.
     pub title_controls: &'static Lazy<fn(PlayerHandle) -> Html>,
@@ -84,8 +85,8 @@ pub struct Programs {
     pub begin_test: &'static Lazy<platform::Begin>,
 }
 
-/// Opens a file if it is of the right kind, and returns whether it is.
-pub type ClaimFile = fn(File) -> LoadFuture<bool>;
+/// Opens a module or a saved failure.
+pub type OpenFile = fn(File, FileKind) -> LoadFuture<()>;
 /// Makes the lab with this id available to the router.
 pub type LoadLab = fn(String) -> LoadFuture<Result<(), Obstacle>>;
 /// Renders the alert for a module that has crashed or reached a limit.

@@ -21,7 +21,6 @@ use netsplit_text::t;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 use std::cell::RefCell;
 use std::rc::{Rc, Weak};
-use wasm_bindgen_futures::JsFuture;
 use web_sys::File;
 use yew::html::Scope;
 use yew::prelude::*;
@@ -350,18 +349,9 @@ async fn read_files(files: &[File]) -> Result<Source, String> {
 }
 
 async fn read_file(file: &File) -> Result<String, String> {
-    let name = file.name();
-    let buffer = JsFuture::from(file.array_buffer()).await;
-    let buffer = buffer.map_err(|_| {
-        t!(
-            "Your browser couldn't read {name}. If it's a folder, drop one of the files \
-            inside it instead.",
-            name
-        )
-    })?;
     // Yield so that the browser can paint the loading indicator.
     TimeoutFuture::new(20).await;
-    Ok(netsplit_logs::decode(&js_sys::Uint8Array::new(&buffer).to_vec()).into_owned())
+    platform::read_text(file).await.map_err(|why| t!("{file}: {why}.", file = file.name(), why))
 }
 
 async fn fetch(path: String) -> Result<Source, String> {

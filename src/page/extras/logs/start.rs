@@ -34,7 +34,7 @@ pub fn start_view(send: &Callback<Event>, status: Html, pattern_form: &Html, lea
                     </p>
                 </div>
                 <div class="own-drop">
-                    <p>{ t!("Drop a .wasm module, a log or a saved failure on any page") }</p>
+                    <p>{ t!("Drop a .wasm module, a log or a saved failure here, or on any lab") }</p>
                     { file_button(send, t!("Choose a file"), "btn primary") }
                     <p class="hint">{ t!("Your file never leaves this browser.") }</p>
                 </div>

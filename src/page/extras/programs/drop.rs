@@ -1,10 +1,11 @@
 //! What happens to a module or a saved failure that is dropped or chosen.
 
-use super::file_kind::{self, FileKind};
 use super::{open, test};
+use crate::page::dropped_file::kind_of;
 use crate::page::widgets::toast;
 use crate::platform::{self, file_store};
 use gloo_timers::future::TimeoutFuture;
+use netsplit_catalogue::file::{FileKind, text};
 use netsplit_catalogue::lazy::LoadError;
 use netsplit_catalogue::{link, route};
 use netsplit_checkers::slices::advance;
@@ -15,7 +16,7 @@ use netsplit_logs::printable;
 use netsplit_programs::lab::LabId;
 use netsplit_programs::probe::{Detection, Reason, detect};
 use netsplit_programs::{Options, Plan, Preset};
-use netsplit_text::t;
+use netsplit_text::{capital, t};
 use netsplit_wasi::Fault;
 use netsplit_wasi::limits::MODULE_BYTES;
 use std::cell::{Cell, RefCell};
@@ -47,7 +48,12 @@ pub fn choose_failure(file: File) {
 fn choose_as(file: File, expected: FileKind) {
     yew::platform::spawn_local(async move {
         toast::loading(&file.name());
-        open_or_alert(&file, file_kind::of(&file).await.unwrap_or(expected)).await;
+        let kind = kind_of(&file).await;
+        open_or_alert(
+            &file,
+            if matches!(kind, FileKind::Module | FileKind::Failure) { kind } else { expected },
+        )
+        .await;
     });
 }
 
@@ -61,7 +67,9 @@ async fn open_or_alert(file: &File, kind: FileKind) {
     let name = printable(&file.name().replace('\t', " "), NAME_LETTERS_MAX);
     let opened = match (read(file).await, kind) {
         (Ok(bytes), FileKind::Module) => open_module(&name, bytes.into()).await,
-        (Ok(bytes), FileKind::Failure) => open_failure(&String::from_utf8_lossy(&bytes)),
+        (Ok(bytes), _) => {
+            text::load(bytes).await.map_err(|why| sentence(&why)).and_then(|text| open_failure(&text))
+        }
         (Err(why), _) => Err(why),
     };
     if let Err(why) = opened {
@@ -73,9 +81,11 @@ async fn read(file: &File) -> Result<Vec<u8>, String> {
     if file.size() > MODULE_BYTES as f64 {
         return Err(Fault::TooLarge.to_string());
     }
-    file_kind::read(file)
-        .await
-        .ok_or_else(|| t!("Your browser couldn't read the file. Try again.").to_owned())
+    platform::read_bytes(file).await.map_err(|why| sentence(&why))
+}
+
+fn sentence(why: &str) -> String {
+    format!("{}.", capital(why))
 }
 
 fn open_failure(text: &str) -> Result<(), String> {
