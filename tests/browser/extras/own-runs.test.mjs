@@ -231,3 +231,18 @@ pageTest("a textbook schedule is judged when it is pasted or dropped", { route: 
   await drop(page, { "schedule.txt": "W2[x] R1[x]" });
   await findings(page).getByText("The equivalent serial order is T2, T1.").waitFor();
 });
+
+pageTest("on a phone, a finding's link brings its line into view", { ...from("course.log"), size: "phone" }, async ({ page }) => {
+  await button(page, "line 381").click();
+  await selected(page, 381);
+  await eventually("the line is in the window", async () => {
+    const { y, height } = await boxOf(page.locator('[role=option][data-line="381"]'));
+    return y > 0 && y + height < page.viewportSize().height;
+  });
+});
+
+pageTest("a dropped protocol opens in the playground, and isn't taken for a log", { route: "#/playground", fresh: true }, async ({ page }) => {
+  const source = readFileSync(new URL("../../../static/playground/new.js", import.meta.url), "utf8");
+  await drop(page, { "mine.js": `// Dropped here\n${source}` });
+  await page.getByText("// Dropped here").waitFor();
+});

@@ -1,5 +1,6 @@
 //! The checks and findings for an imported run, with links to related pages.
 
+use super::lines;
 use super::state::Action;
 use super::viewer::PartProps;
 use netsplit_draw::class::class;
@@ -101,7 +102,11 @@ fn finding_view(part: &PartProps, index: usize, finding: &Finding) -> Html {
 fn line_button(part: &PartProps, event: u32) -> Html {
     let number = part.opened.run().event(event).line;
     let label = part.opened.log.origin_of(number).unwrap_or_else(|| t!("line {number}", number));
-    html! { <button class="own-line-link" onclick={part.act.reform(move |_| Action::Reveal(event))}>{ label }</button> }
+    let onclick = part.act.reform(move |_| {
+        lines::bring_into_view();
+        Action::Reveal(event)
+    });
+    html! { <button class="own-line-link" {onclick}>{ label }</button> }
 }
 
 fn remark_view(part: &PartProps, remark: &Finding) -> Html {

@@ -14,6 +14,18 @@ use yew::prelude::*;
 const ROW: usize = 22;
 /// The number of extra rows rendered beyond each edge, so that scrolling shows no gap.
 const SPARE: usize = 15;
+const ID: &str = "own-lines";
+
+/// Scrolls the page to the list, which a narrow window shows far below the findings.
+pub fn bring_into_view() {
+    let window = web_sys::window();
+    let height = window.as_ref().and_then(|window| window.inner_height().ok()?.as_f64());
+    if let Some(list) = window.and_then(|window| window.document()?.get_element_by_id(ID))
+        && height.is_some_and(|height| list.get_bounding_client_rect().bottom() > height + 1.0)
+    {
+        list.scroll_into_view_with_bool(false);
+    }
+}
 
 /// Maps a navigation key to an action, for both the list and the diagram.
 pub fn step_of_key(event: &KeyboardEvent) -> Option<Action> {
@@ -61,7 +73,7 @@ pub fn LineList(part: &PartProps) -> Html {
     let active =
         view.listed[first..end].contains(&view.selected).then(|| format!("own-event-{}", view.selected));
     html! {
-        <div class="own-lines mono" ref={place} {onscroll} tabindex="0" role="listbox" aria-label={t!("Lines")}
+        <div id={ID} class="own-lines mono" ref={place} {onscroll} tabindex="0" role="listbox" aria-label={t!("Lines")}
             aria-activedescendant={active} onkeydown={on_key(&part.act, step_of_key)}>
             { gap(first) }
             <div role="presentation">{ for (first..end).map(|place| row(part, place)) }</div>
