@@ -18,6 +18,8 @@ pub struct Document {
     /// The line on which each step begins, counted from 1.
     pub step_lines: Vec<u32>,
     playthrough: Option<Playthrough>,
+    /// The short and the readable name of each node that an earlier text had, and this one lacks.
+    lost_nodes: Vec<(String, String)>,
     /// Whether the ends of some steps have yet to be found.
     pub is_busy: bool,
 }
@@ -28,6 +30,37 @@ impl Document {
         document.mistakes = document.read(lab).err().unwrap_or_default();
         document.advance();
         document
+    }
+
+    /// Notes the nodes that have gone since the `earlier` text. Their names have gone with their `given` lines.
+    pub fn note_lost_nodes(&mut self, earlier: Document) {
+        let known = earlier.playthrough.iter().flat_map(Playthrough::nodes);
+        self.lost_nodes = known.map(|(short, name)| (short.clone(), name.clone())).collect();
+        self.lost_nodes.extend(earlier.lost_nodes);
+        if let Some(playthrough) = &self.playthrough {
+            self.lost_nodes.retain(|(lost, _)| playthrough.nodes().all(|(short, _)| short != lost));
+        }
+    }
+
+    /// Describes a mistake to an author who sees the steps, and not the lines of the text.
+    pub fn describe_by_step(&self, mistake: &Finding) -> Option<String> {
+        let line = mistake.place.line;
+        let step = self.step_at(line).filter(|_| self.example.is_some())? + 1;
+        let text = self.text.lines().nth(line as usize - 1).unwrap_or_default();
+        let is_used = |(short, name): &&(String, String)| {
+            text.split(|letter: char| !letter.is_alphanumeric()).any(|word| word == short || word == name)
+                || name.contains(' ') && text.contains(name)
+        };
+        Some(match self.lost_nodes.iter().find(is_used) {
+            Some((_, name)) => {
+                t!(
+                    "Step {step} needs {name}, which is no longer in the set-up. Bring it back, or change the step.",
+                    step,
+                    name
+                )
+            }
+            None => t!("Step {step}: {why}.", step, why = mistake.why),
+        })
     }
 
     fn read(&mut self, lab: &Lab) -> Result<(), Vec<Finding>> {

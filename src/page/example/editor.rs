@@ -224,7 +224,8 @@ impl ExampleEditor {
         if text.len() <= TEXT_MAX {
             self.payload = link::encode(&text);
         }
-        self.document = Document::new(text, self.lab);
+        let earlier = std::mem::replace(&mut self.document, Document::new(text, self.lab));
+        self.document.note_lost_nodes(earlier);
         if let Some(example) = &self.document.example {
             self.title = example.title();
         }

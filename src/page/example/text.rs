@@ -88,10 +88,12 @@ impl ExampleEditor {
     }
 
     pub(super) fn mistakes_view(&self) -> Html {
-        let mistake_view = |Finding { place, why, .. }: &Finding| {
-            let line = place.line.max(1);
+        let mistake_view = |mistake: &Finding| {
+            let line = mistake.place.line.max(1);
+            let by_step = self.document.describe_by_step(mistake).filter(|_| self.shown != Shown::Text);
+            let words = by_step.unwrap_or_else(|| t!("Line {line}: {why}.", line, why = mistake.why));
             let onclick = self.send.reform(move |_| editor::Event::Text(Event::GoToLine(line)));
-            html! { <li><button {onclick}>{ t!("Line {line}: {why}.", line, why) }</button></li> }
+            html! { <li><button {onclick}>{ words }</button></li> }
         };
         html! {
             <ul class="example-mistakes" id="example-mistakes" aria-label={t!("Mistakes")}>
