@@ -19,8 +19,10 @@ pub fn directive(line: &str) -> String {
         "do" | "solution" | "begin" => words::tidy(rest),
         "wait" | "goal" => condition(rest),
         "ring" if rest.contains('{') => single_spaced(rest),
-        "show" | "hide" | "focus" | "ring" | "detail" | "pace" => lower_outside_braces(&single_spaced(rest)),
-        "call" | "name" => single_spaced(rest),
+        "show" | "hide" | "focus" | "ring" | "detail" | "pace" | "allow" => {
+            lower_outside_braces(&single_spaced(rest))
+        }
+        "call" | "name" | "spare" => single_spaced(rest),
         _ => rest.to_owned(),
     };
     if rest.is_empty() { word } else { format!("{word} {rest}") }
