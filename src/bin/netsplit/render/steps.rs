@@ -1,7 +1,8 @@
 //! `netsplit render --steps`, which keeps a folder of slides up to date.
 
-use super::format::{FONT, write_whole};
+use super::format::FONT;
 use super::{Args, first_setup, themed};
+use crate::output;
 use netsplit_draw::breakpoints::COLUMN_MAX;
 use netsplit_draw::export::slide::is_slide;
 use netsplit_draw::export::{FigureContent, FigureOptions};
@@ -19,15 +20,11 @@ pub fn write(args: &Args, folder: &Path) -> Result<String, String> {
             path.display()
         ));
     }
-    let mut paths = String::new();
-    for (path, svg) in &slides {
-        write_whole(path, svg.as_bytes())?;
-        paths.extend([&*path.to_string_lossy(), "\n"]);
-    }
+    output::write_all(&slides)?;
     for path in old.iter().filter(|old| slides.iter().all(|(new, _)| new != *old)) {
         std::fs::remove_file(path).map_err(|why| format!("cannot remove {}: {why}", path.display()))?;
     }
-    Ok(paths)
+    Ok(slides.iter().map(|(path, _)| path.to_string_lossy() + "\n").collect())
 }
 
 /// Returns the path and the SVG of each slide.
