@@ -210,7 +210,9 @@ fn a_file_that_never_ends_is_refused() {
 fn control_characters_from_outside_never_reach_the_terminal() {
     const HOSTILE: &str = "x\u{1b}]0;title\u{7}\u{9b}2J\ry";
     let file = std::path::Path::new(env!("CARGO_TARGET_TMPDIR")).join("control-characters.md");
-    std::fs::write(&file, format!("---\nlab: {HOSTILE}\n---\n# Title\n\nText.\n"))
+    // In a file, a carriage return ends the line.
+    let lab = HOSTILE.replace('\r', "");
+    std::fs::write(&file, format!("---\nlab: {lab}\n---\n# Title\n\nText.\n"))
         .expect("the folder can be written");
     let file = file.to_str().expect("the path is text");
     let option = format!("--{HOSTILE}");

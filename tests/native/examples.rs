@@ -120,8 +120,8 @@ fn a_wrong_given_line_is_reported_with_its_line_and_a_remedy() {
     for (line, remedy) in [
         ("given n9 term=1", "This run has n1, n2, n3"),
         ("given n1 trem=1", "term=…"),
-        ("given n1 log=1,x", "separated by commas"),
-        ("given n1 term=99999999999999999999", "a number from 0"),
+        ("given n2 log=1,x", "separated by commas"),
+        ("given n2 term=99999999999999999999", "a number from 0"),
         ("given n1 voted=c1", "n1 | n2 | n3"),
         ("given n2 name=n3", "already called n3"),
     ] {

@@ -4,7 +4,7 @@ use crate::{Lesson, Problem, ProblemKind, SourcePos, words};
 use netsplit_text::msg;
 use std::collections::BTreeMap;
 
-const NAMES: [&str; 11] =
+pub const NAMES: [&str; 11] =
     ["lab", "topic", "about", "needs", "scenario", "settings", "seed", "rule", "terms", "stage", "move"];
 
 /// The fields whose lines add up.

@@ -27,6 +27,10 @@ pub enum ProblemKind {
     Twice(String),
     #[error("{}", t!("`{found}` isn't `---`. Type three hyphens, or remove the line", found = .0))]
     Dash(String),
+    #[error("{}", t!("`---` ends a step only on a line of its own. Move it to one"))]
+    RuleInText,
+    #[error("{}", t!("`{line}` belongs in the front matter. Move it above the second `---`", line = .0))]
+    LateField(String),
     #[error(
         "{}",
         t!("the directives in this block won't run. Start the block with three backticks and the word `netsplit`")

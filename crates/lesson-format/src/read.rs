@@ -281,8 +281,10 @@ impl<'t> Reader<'t> {
 
 /// A line or two of any pseudocode can begin with `do` or `begin`.
 fn is_mostly_directives(code: &str) -> bool {
-    let lines =
-        code.lines().map(spelling::directive).filter(|line| !line.is_empty() && !line.starts_with("//"));
+    let lines = code
+        .lines()
+        .map(spelling::directive)
+        .filter(|line| !line.is_empty() && line != DIRECTIVES && !line.starts_with("//"));
     let lines: Vec<String> = lines.collect();
     let mut problems = Vec::new();
     directive::read(&lines.join("\n"), 1, &mut Vec::new(), &mut problems);

@@ -2,7 +2,7 @@
 //!
 //! Afterwards, the header's and the steps' `---`, the headings and the fences of our blocks each have one spelling.
 
-use crate::{Problem, ProblemKind, ScriptLine, SourcePos, spelling, words};
+use crate::{Problem, ProblemKind, ScriptLine, SourcePos, front, spelling, words};
 use std::ops::Range;
 
 /// The info string that marks a fenced code block as containing directives.
@@ -215,8 +215,19 @@ impl Source {
             return Some(ProblemKind::Dash(line.to_owned()));
         }
         let name = line.trim_start_matches(|letter| FENCE_LOOKALIKES.contains(letter));
-        if name.len() < line.len() && words::trim(name).eq_ignore_ascii_case(DIRECTIVES) {
+        let is_lookalike = name.len() < line.len() && words::trim(name).eq_ignore_ascii_case(DIRECTIVES);
+        if is_lookalike || line.strip_suffix(DIRECTIVES).is_some_and(|before| before.ends_with(FENCE)) {
             return Some(ProblemKind::ForeignBlock);
+        }
+        let follows_sentence = line.strip_suffix(RULE).is_some_and(|before| ends_sentence(before.trim_end()));
+        let begins_line =
+            line.strip_prefix("--- ").is_some_and(|after| after.contains(char::is_alphanumeric));
+        if follows_sentence || begins_line && self.starts_paragraph(index) {
+            return Some(ProblemKind::RuleInText);
+        }
+        let is_field = line.split_once(':').is_some_and(|(name, _)| front::NAMES.contains(&name));
+        if is_field && !self.has_title && self.front.is_some() && !ends_sentence(line) {
+            return Some(ProblemKind::LateField(line.to_owned()));
         }
         // The page writes a caption between blank lines, and it can have any words.
         let above = index.checked_sub(1).map_or("", |above| self.bare(above));

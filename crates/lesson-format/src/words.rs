@@ -68,7 +68,9 @@ fn value(text: &str) -> (String, &str) {
         }
     }
     let (word, mut rest) = first(start);
-    let mut value = word.to_owned();
+    // With a straight mark, a quotation that is never closed gets refused.
+    let open = word.strip_prefix(['“', '„']).filter(|_| quotation(start).is_none());
+    let mut value = open.map_or_else(|| word.to_owned(), |text| format!("\"{text}"));
     // A comma either separates two fields, or continues a list.
     while value.ends_with(',') && !rest.is_empty() {
         if field_name(rest).is_some() {
@@ -160,6 +162,7 @@ mod tests {
                 "n1 name='St John's' site=\"New York” x=\"y\"",
                 "n1 name=\"St John's\" site=\"New York\" x=\"y\"",
             ),
+            ("n1 name=“Oslo", "n1 name=\"Oslo"),
             ("cut ‘New York’,«Le Mans»|n3", "cut \"New York\",\"Le Mans\"|n3"),
             ("c1 say text=‘a \"b\"’", r#"c1 say text="a \"b\"""#),
         ] {
@@ -175,7 +178,6 @@ mod tests {
             r#"c1 write key="a “b” \"c\" d""#,
             "c1 sql text=x='1' other='a'+'b' last=it's,",
             "drop n1>n2#5",
-            "n1 name=“Oslo",
         ] {
             assert_eq!(tidy(line), line);
         }
