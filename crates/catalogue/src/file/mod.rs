@@ -10,6 +10,7 @@ use crate::labs::find_lab;
 use netsplit_engine::scenario::file::{self, File, FileError};
 use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_lesson_format::{lab_id, tidy, tidy_given};
+use netsplit_sim::GivenLine;
 
 /// Parses and validates a scenario file.
 ///
@@ -26,9 +27,16 @@ pub fn read(text: &str) -> Result<Scenario, FileError> {
 /// Fails if the structure or the version is wrong.
 pub fn parse(text: &str) -> Result<File, FileError> {
     let mut file = file::parse(text)?;
-    file.lab = lab_id(&file.lab);
+    file.lab = lab_id(file.lab.trim());
     for input in &mut file.inputs {
-        input.what = tidy_given(&input.what).unwrap_or_else(|| tidy(&input.what));
+        let plain = tidy_given(&input.what).unwrap_or_else(|| tidy(&input.what));
+        // A link holds a `given` line as it is spelt, and the same file must go on giving the same link.
+        let lines = GivenLine::parse(&input.what).zip(GivenLine::parse(&plain));
+        if !lines
+            .is_some_and(|(typed, plain)| (typed.node(), typed.fields()) == (plain.node(), plain.fields()))
+        {
+            input.what = plain;
+        }
     }
     Ok(file)
 }
