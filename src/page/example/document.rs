@@ -54,7 +54,7 @@ impl Document {
         Some(match self.lost_nodes.iter().find(is_used) {
             Some((_, name)) => {
                 t!(
-                    "Step {step} needs {name}, which is no longer in the set-up. Bring it back, or change the step.",
+                    "Step {step} needs {name}, which you have removed. Bring it back, or change the step.",
                     step,
                     name
                 )
