@@ -47,6 +47,9 @@ pub enum LinkKind {
     /// Messages arrive in order and are never lost silently: a cut or a crash is reported to both ends as a
     /// disconnect. A one-way cut breaks the connection in both directions.
     Stream,
+    /// Like `Stream`, but only a crash is reported, and only to the nodes that can reach the crashed one. A partition
+    /// loses messages silently, so the protocol has to repeat them, as TCP would.
+    QuietStream,
     /// Reliable FIFO channels, as textbooks assume them. Each message arrives once and in order, unless its
     /// receiver is down. During a partition, messages wait.
     Fifo,

@@ -480,7 +480,8 @@ impl Engine {
         if let Some(trace) = trace {
             trace.update_delivery(flight.number, flight.due, self.now, DeliveryStatus::Lost(loss));
         }
-        if self.protocol.link_kind() == LinkKind::Stream {
+        let links = self.protocol.link_kind();
+        if links == LinkKind::Stream || links == LinkKind::QuietStream && loss == LossReason::Dead {
             self.schedule_disconnect(flight.name.from, flight.name.to);
         }
     }

@@ -391,8 +391,10 @@ impl Engine {
                 self.lose_message(slot, LossReason::Dead, trace);
             }
         }
-        if self.protocol.link_kind() == LinkKind::Stream {
-            for peer in self.node_ids().filter(|peer| *peer != node) {
+        let links = self.protocol.link_kind();
+        for peer in self.node_ids().filter(|peer| *peer != node) {
+            if links == LinkKind::Stream || links == LinkKind::QuietStream && !self.network.blocks(node, peer)
+            {
                 self.schedule_disconnect(peer, node);
             }
         }
@@ -472,7 +474,7 @@ impl Engine {
         self.network.cuts_made += 1;
         let id = self.network.cuts_made;
         let rest: NodeSet = sides[1..].iter().flat_map(NodeSet::iter).collect();
-        let is_stream = self.protocol.link_kind() == LinkKind::Stream;
+        let is_stream = matches!(self.protocol.link_kind(), LinkKind::Stream | LinkKind::QuietStream);
         // A one-way cut also blocks acknowledgements, so a stream breaks in both directions.
         let cut = if one_way && is_stream {
             Cut { id, sides: vec![sides[0].clone(), rest.clone()], one_way: false }
@@ -487,7 +489,7 @@ impl Engine {
                 self.lose_message(slot as u32, LossReason::Cut, trace);
             }
         }
-        if is_stream {
+        if self.protocol.link_kind() == LinkKind::Stream {
             for node in self.node_ids() {
                 for peer in self.node_ids().filter(|peer| cut.blocks(node, *peer)) {
                     self.schedule_disconnect(node, peer);

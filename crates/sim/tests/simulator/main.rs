@@ -2,7 +2,7 @@
 
 mod toy_protocol;
 
-use crate::toy_protocol::{Letters, ToyConfig, Wires};
+use crate::toy_protocol::{Letters, QuietWires, ToyConfig, Wires};
 use netsplit_sim::*;
 
 const N1: NodeId = NodeId(0);
@@ -203,6 +203,17 @@ fn a_stream_breaks_for_both_ends() {
     act(&mut world, Input::Cut { sides: vec![side(&[N2]), side(&[N1])], one_way: true });
     run(&mut world, 1_000);
     assert!(state(&world, 1).seen.is_empty() && state(&world, 1).broken.contains(&N1));
+}
+
+#[test]
+fn a_quiet_stream_reports_only_a_crash_within_reach() {
+    let broken = |world: &World<QuietWires>, i: usize| world.nodes()[i].state.clone().expect("up").0.broken;
+    let mut world: World<QuietWires> = World::new(ToyConfig::default(), fixed(10 * MS), 5);
+    act(&mut world, Input::Cut { sides: vec![side(&[N1]), side(&[N2])], one_way: false });
+    run(&mut world, 500);
+    act(&mut world, Input::Crash(N2));
+    run(&mut world, 1_000);
+    assert_eq!((broken(&world, 0), broken(&world, 2)), (vec![], vec![N2]));
 }
 
 #[test]

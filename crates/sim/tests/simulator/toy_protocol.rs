@@ -160,3 +160,4 @@ story! {
 
 toy!(Letters, LinkKind::Datagram);
 toy!(Wires, LinkKind::Stream);
+toy!(QuietWires, LinkKind::QuietStream);
