@@ -25,7 +25,6 @@ pub const LIVE: Live<ConsumerGroups> = Live {
         reliance,
         describe,
         events_max: |_| 8_000,
-        is_replicated: |kind| kind == Kind::Coordinator,
         ..Service::new(needs, request, timing)
     }),
     work: |world| {

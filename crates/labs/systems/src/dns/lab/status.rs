@@ -22,7 +22,6 @@ pub const LIVE: Live<Dns> = Live {
         progress: progress_of_joined,
         reliance,
         describe,
-        is_replicated: |kind| matches!(kind, Kind::Root | Kind::TopLevel),
         ..Service::new(needs, request, timing)
     }),
     work: |world| {

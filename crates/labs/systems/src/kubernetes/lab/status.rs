@@ -28,8 +28,6 @@ pub const LIVE: Live<Kubernetes> = Live {
         condition,
         reliance,
         describe,
-        is_replicated: |kind| kind == Kind::Service,
-        gateway: Some(SERVICE),
         ..Service::new(needs, request, timing)
     }),
     work: |world| world.is_up(USERS).then(|| Work { label: t!("Send a request").to_owned(), input: send() }),

@@ -19,12 +19,7 @@ type World<'a> = LiveContext<'a, Spark>;
 const PAUSE: Micros = 600 * MS;
 
 pub const LIVE: Live<Spark> = Live {
-    service: Some(Service {
-        reliance,
-        describe,
-        gateway: Some(DRIVER),
-        ..Service::new(needs, request, timing)
-    }),
+    service: Some(Service { reliance, describe, ..Service::new(needs, request, timing) }),
     work: |world| {
         world.is_up(DRIVER).then(|| Work { label: t!("Count the errors").to_owned(), input: count() })
     },

@@ -29,8 +29,6 @@ pub const LIVE: Live<WebSearch> = Live {
         condition,
         reliance,
         describe,
-        is_replicated: |kind| kind == Kind::FrontEnd,
-        gateway: Some(FRONT_END),
         ..Service::new(needs, request, timing)
     }),
     work: |world| {
