@@ -172,6 +172,9 @@ pub struct Context<'a, P: Protocol> {
     pub me: NodeId,
     /// The time on this node's own clock, in µs. The clock might be skewed.
     pub now: Micros,
+    /// What to stamp a write with. It differs from `now` only while requests take no time, as when messages are
+    /// delivered by hand. It then grows a little with each request, so that a later write gets a later timestamp.
+    pub timestamp: Micros,
     /// The longest usual message delay, in µs. A node can't know it, so only the narration may depend on it.
     pub delay_max: Micros,
     pub config: &'a P::Config,

@@ -41,6 +41,7 @@ pub fn run_one_handler<P: Protocol>(
     let mut cx = Context {
         me,
         now: 0,
+        timestamp: 0,
         delay_max: 0,
         config,
         sites: &[],

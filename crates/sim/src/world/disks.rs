@@ -87,6 +87,7 @@ impl Engine {
         let mut stream = runtime.stream.clone();
         let local = HandlerCallContext {
             now: runtime.skew.local_time(self.now),
+            timestamp: self.timestamp(node),
             delay_max: self.network.config.delay_max,
             sites: &self.sites,
             stream: &mut stream,

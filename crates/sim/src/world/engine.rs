@@ -419,6 +419,19 @@ impl Engine {
         self.nodes[node.index()].backlog.push(start);
     }
 
+    /// See [`Context::timestamp`](crate::Context::timestamp).
+    pub fn timestamp(&self, node: NodeId) -> Micros {
+        /// More than the 1 µs by which a lab raises a timestamp above one that it has seen.
+        const REQUEST_US: Micros = 10;
+        let is_time_still = self.network.held || self.now == 0;
+        let requests = if is_time_still {
+            self.history.iter().rev().take_while(|operation| operation.invoked == self.now).count()
+        } else {
+            0
+        };
+        self.nodes[node.index()].skew.local_time(self.now + requests as Micros * REQUEST_US)
+    }
+
     /// Runs one event: calls a handler on `node` and applies the handler's effects.
     pub fn run_handler(
         &mut self,
@@ -428,6 +441,7 @@ impl Engine {
         cause: Option<u64>,
         trace: &mut OptionalTrace,
     ) {
+        let timestamp = self.timestamp(node);
         let runtime = &mut self.nodes[node.index()];
         if ticks_logical_clock(call, self.protocol.clock_display()) {
             runtime.clock.tick(node);
@@ -435,6 +449,7 @@ impl Engine {
         self.events += 1;
         let local = HandlerCallContext {
             now: runtime.skew.local_time(self.now),
+            timestamp,
             delay_max: self.network.config.delay_max,
             sites: &self.sites,
             stream: &mut runtime.stream,

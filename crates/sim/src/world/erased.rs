@@ -35,6 +35,8 @@ pub enum HandlerCall {
 pub struct HandlerCallContext<'a> {
     /// The time on the node's own clock, in µs.
     pub now: Micros,
+    /// See [`Context::timestamp`](crate::Context::timestamp).
+    pub timestamp: Micros,
     /// The longest usual message delay, in µs.
     pub delay_max: Micros,
     pub sites: &'a [crate::Site],

@@ -135,7 +135,9 @@ impl<P: ProtocolView> Callee<'_, P> {
         local: HandlerCallContext,
         effects: &mut HandlerEffects<P>,
     ) {
-        let HandlerCallContext { now, delay_max, sites, stream, next_operation, listening, .. } = local;
+        let HandlerCallContext {
+            now, timestamp, delay_max, sites, stream, next_operation, listening, ..
+        } = local;
         let command = effects.command.take();
         effects.sends.clear();
         effects.outbox.receivers.clear();
@@ -144,6 +146,7 @@ impl<P: ProtocolView> Callee<'_, P> {
         let mut cx = Context {
             me: self.node,
             now,
+            timestamp,
             delay_max,
             config: self.config,
             sites,
