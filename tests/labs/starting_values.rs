@@ -6,7 +6,7 @@ use netsplit_draw::clients::verdict::judgement_of_run;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_kit::model::Model;
-use netsplit_lessons::example::Start;
+use netsplit_lessons::example::{Start, run_of};
 use netsplit_sim::{MS, NodeId, Outcome, PropertyStatus};
 use netsplit_test_kit::live::wait;
 use netsplit_test_kit::replay::typed;
@@ -241,6 +241,57 @@ fn reading_a_starting_value_after_it_was_overwritten_is_a_stale_read() {
     assert_eq!(violated(&*run.world), ["Linearizability"]);
     assert!(run.trace.story.iter().any(|told| told.line.id == "partitions.stale"));
     assert_eq!(judgement_of_run(&*run.world, Model::KeyValue).unwrap().verdict.unplaced, [1]);
+}
+
+/// Returns what is read in the end, after writes to these servers that are acknowledged one by one, at the same instant.
+fn value_after_writes_by_hand(
+    id: &str,
+    settings: &str,
+    start: &str,
+    writes: &[(&str, &str)],
+) -> Option<String> {
+    let mut inputs = vec![start.to_owned(), "hold".to_owned()];
+    for (nth, (server, value)) in (1..).zip(writes) {
+        inputs.push(format!("c{nth} write to={server} key=x value={value}"));
+        inputs.push(format!("deliver c{nth}>{server}#1"));
+        inputs.push(format!("deliver {server}>c{nth}#1"));
+    }
+    let inputs = format!("0 {}; 0 release; 8000 c1 read key=x", inputs.join("; 0 "));
+    let world = typed(lab(id), settings, &inputs, 9_000).world;
+    match world.client_operations().last()?.ended.clone()? {
+        (_, Outcome::Ok(value)) => value,
+        _ => None,
+    }
+}
+
+#[test]
+fn a_later_write_wins_although_no_time_passes_by_hand_unless_its_clock_is_wrong() {
+    let quorum = "nodes=3 rate=0 w=1 r=3 read_first=off siblings=off";
+    for (id, settings, given) in [
+        ("quorum", quorum, "given n3 x=999:old"),
+        ("multi-leader", "rate=0", "given n3 values=x:old"),
+        ("multi-leader", "rate=0 after_seen=off", "given n3 values=x:old"),
+        ("partitions", "rate=0 strategy=the-latest-wins", "given n3 values=x:old"),
+        ("consistency", "rate=0 promise=causal", "given n1 values=x:old"),
+    ] {
+        let after = |writes| value_after_writes_by_hand(id, settings, given, writes);
+        assert_eq!(after(&[("n1", "new")]).as_deref(), Some("new"), "{id} {settings}");
+        assert_eq!(after(&[("n2", "new"), ("n1", "newer")]).as_deref(), Some("newer"), "{id} {settings}");
+    }
+    let slow_clock = "given n3 x=1:old; 0 skew n1 offset=-5000 drift=0";
+    assert_eq!(
+        value_after_writes_by_hand("quorum", quorum, slow_clock, &[("n1", "new")]).as_deref(),
+        Some("old")
+    );
+}
+
+#[test]
+fn a_given_version_is_not_lost_if_a_later_write_replaces_it() {
+    let run = run_of(include_str!("../cases/examples/quorum-given-version.md")).unwrap();
+    let player = player_of(&run);
+    let stored = [0, 1, 2].map(|node| (examples::of(lab("quorum")).state)(player.world(), NodeId(node)));
+    assert!(stored.iter().all(|state| format!("{state:?}").contains("v1")), "{stored:?}");
+    assert_eq!(violated(player.world()), [""; 0]);
 }
 
 #[test]

@@ -26,10 +26,10 @@ impl Server {
             let dot = Dot { node: replica_id(cx.me, cx.disk.wipes), count: cx.disk.made };
             // The timestamp is later than that of every update seen here (Lamport 1978), even if this
             // server's clock is slow.
-            let stamp = cx.now.max(cx.disk.latest + 1);
+            let stamp = cx.timestamp.max(cx.disk.latest + 1);
             let past = cx.disk.known.clone();
             ran!(cx, "past", vector(&past));
-            ran!(cx, "stamp", Value::Time(cx.now), Value::Time(cx.disk.latest));
+            ran!(cx, "stamp", Value::Time(cx.timestamp), Value::Time(cx.disk.latest));
             let update = Rc::new(Update { origin, op, dot, past, stamp, made: cx.now });
             broadcast(&update, cx);
             apply_update(self, &update, cx);

@@ -115,11 +115,11 @@ fn on_request(origin: RequestId, op: Op, cx: &mut Context) {
 /// 1978).
 fn new_write(origin: RequestId, key: Rc<str>, value: Rc<str>, cx: &mut Context) -> Rc<Write> {
     ran!(cx, "past", vector(&cx.disk.known));
-    ran!(cx, "stamp", Value::Time(cx.now));
+    ran!(cx, "stamp", Value::Time(cx.timestamp));
     ran!(cx, "raise", Value::Time(cx.disk.latest));
     let Disk { known, made, latest, wipes, .. } = &mut *cx.disk;
     *made += 1;
-    let stamp = if cx.config.after_seen { cx.now.max(*latest + 1) } else { cx.now };
+    let stamp = if cx.config.after_seen { cx.timestamp.max(*latest + 1) } else { cx.timestamp };
     let dot = Dot { node: replica_id(cx.me, *wipes), count: *made };
     Rc::new(Write {
         origin,

@@ -15,8 +15,8 @@ pub fn write(origin: RequestId, key: &Rc<str>, value: Rc<str>, cx: &mut Context)
     ran!(cx, "on-write", &**key);
     ran!(cx, "version", &*value);
     ran!(cx, "past");
-    ran!(cx, "stamp", Value::Time(cx.now), Value::Time(cx.disk.latest));
-    let stamp = cx.now.max(cx.disk.latest + 1);
+    ran!(cx, "stamp", Value::Time(cx.timestamp), Value::Time(cx.disk.latest));
+    let stamp = cx.timestamp.max(cx.disk.latest + 1);
     let version = cx.disk.version(cx.me, key, value, stamp);
     let new = Siblings::one(version.clone());
     ran!(cx, "update");

@@ -8,13 +8,26 @@ use super::replication::replicas;
 use super::{Config, Monitors, Quorum};
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use netsplit_sim::FieldSyntax::{List, Number, Pair, Text};
-use netsplit_sim::{GivenState, GivenWrite, NodeId, NodeState, SortedMap, StartingState, StateField, Value};
+use netsplit_sim::{
+    GivenState, GivenWrite, Micros, NodeId, NodeState, SortedMap, StartingState, StateField, Value,
+};
 use netsplit_text::msg;
 use std::rc::Rc;
 
 pub const KEY: &str = "x";
-/// A version's number becomes its timestamp in µs, so all given versions are from the run's first millisecond.
+/// A version's number becomes its timestamp. The timestamps of the run's own writes come after these.
 pub const VERSION_MAX: u32 = 999;
+
+/// Returns the timestamp for a clock's reading. A clock that has been set back to before the run reads 0, so its
+/// writes lose even to the given versions.
+pub fn stamp_at(reading: Micros) -> Micros {
+    if reading == 0 { 0 } else { reading + Micros::from(VERSION_MAX) }
+}
+
+/// Returns what its coordinator's clock read when a version was written.
+pub fn written_at(version: &Version) -> Micros {
+    version.stamp.saturating_sub(VERSION_MAX.into())
+}
 
 const FIELDS: &[StateField] = &[StateField::new(
     KEY,
@@ -79,7 +92,7 @@ fn prepare(given: &GivenState, nodes: &mut [NodeState<Quorum>], monitors: &mut M
         let has =
             |node: &NodeId| nodes[node.index()].disk.store.get(KEY).is_some_and(|it| it.cover(version.dot));
         if replicas(range, config).filter(has).count() as u64 >= config.smallest_quorum(OpKind::Write) {
-            monitors.on_given(key.clone(), version);
+            monitors.on_given(key.clone(), version, &versions);
         }
     }
 }

@@ -72,6 +72,8 @@ struct Acknowledged {
     began: u64,
     /// See [`Pending::older`].
     older: Vec<Rc<Version>>,
+    /// Whether it is part of an example's starting state, which no client can have read.
+    is_given: bool,
 }
 
 impl Durable for Acknowledged {
@@ -232,9 +234,15 @@ impl Properties for Quorum {
 
 impl Monitors {
     /// Records that an example's version was acknowledged before the run began, under the first regime.
-    pub(super) fn on_given(&mut self, key: Rc<str>, given: &Version) {
+    pub(super) fn on_given(&mut self, key: Rc<str>, given: &Version, all: &[Rc<Version>]) {
         let version = AcknowledgedVersion { dot: given.dot, value: given.value.clone() };
-        self.acknowledge(Acknowledged { key, version, regime: 1, began: 0, older: Vec::new() }, &given.past);
+        let older = all
+            .iter()
+            .filter(|other| other.stamp <= given.stamp && other.dot != given.dot)
+            .cloned()
+            .collect();
+        let write = Acknowledged { key, version, regime: 1, began: 0, older, is_given: true };
+        self.acknowledge(write, &given.past);
     }
 
     /// Returns the acknowledged writes to a key that no other acknowledged write has replaced.
@@ -288,6 +296,7 @@ impl Monitors {
                         regime,
                         older,
                         began: operation.began_in(),
+                        is_given: false,
                     };
                     self.acknowledge(write, &outcome.seen);
                     self.no_lost_write(seen, report);
@@ -346,7 +355,8 @@ impl Monitors {
         for found in outcome.found.iter().filter(|found| !is_tombstone(found)) {
             let version = AcknowledgedVersion { dot: found.dot, value: found.value.clone() };
             let key = read.key.as_str().into();
-            let write = Acknowledged { key, version, regime: 0, began: 0, older: Vec::new() };
+            let write =
+                Acknowledged { key, version, regime: 0, began: 0, older: Vec::new(), is_given: false };
             self.read.watch(ReadBy { client: read.client, write });
         }
     }
@@ -422,8 +432,9 @@ impl Monitors {
     fn no_lost_write(&mut self, seen: &MonitorContext<Quorum>, report: &mut PropertyReport) {
         // A message can make up for a wipe, but it can't save a write that has lost a conflict.
         let was_wiped = !seen.faults.wiped.is_empty();
-        let are_blind = seen.config.are_writes_blind() && self.last_write_has_won;
+        let last_write_has_won = self.last_write_has_won;
         let find = |write: &Acknowledged| {
+            let are_blind = last_write_has_won && (seen.config.are_writes_blind() || write.is_given);
             Copies::from(seen.nodes.iter().any(|slot| accounts_for(&slot.disk, write, are_blind)))
                 .or_in_flight(seen, |message| was_wiped && carries(message, write, are_blind))
         };

@@ -3,6 +3,7 @@
 //! Versions and their clocks are in [`netsplit_kit::dotted_versions`]. Clients reconcile any versions that
 //! the nodes can't reconcile themselves: see `client`.
 
+use super::given::stamp_at;
 use super::{Config, Context};
 use netsplit_kit::dotted_versions::{Dot, Siblings, Version, VersionSet};
 use std::rc::Rc;
@@ -13,7 +14,7 @@ pub fn new_version(key: &Rc<str>, value: Rc<str>, context: VersionSet, cx: &mut 
     let made = cx.disk.made.get_or_insert_default(key.clone());
     *made += 1;
     let count = *made;
-    Version { value, dot: Dot { node: cx.me, count }, past: context, stamp: cx.now }
+    Version { value, dot: Dot { node: cx.me, count }, past: context, stamp: stamp_at(cx.timestamp) }
 }
 
 /// Performs syntactic reconciliation: drops every version that a newer one replaces. The remaining versions
