@@ -71,6 +71,10 @@ pageTest(
     await status(page, "n1", "crashed");
     await page.waitForSelector('[data-lesson][data-state="stray"]');
     await notes.getByRole("button", { name: "Restart n1", exact: true }).waitFor();
+    // Space plays the run, instead of pressing the clicked button again.
+    await notes.keyboard.press("Space");
+    await eventually("it plays", async () => (await state(page)).running);
+    await status(page, "n1", "crashed");
     await notes.getByRole("button", { name: "Back to the lesson", exact: true }).click();
     await status(page, "n1", "up");
     await notes.getByRole("checkbox", { name: "Tick n1" }).check();

@@ -156,7 +156,7 @@ impl Component for SpeakerNotesWindow {
     fn view(&self, ctx: &Context<Self>) -> Html {
         let ask = ctx.link().callback(Event::Ask);
         html! {
-            <div class="notes" data-notes="" data-state={self.connection_state()}>
+            <div class="notes" data-notes="" data-state={self.connection_state()} onclick={release_focus_after_click}>
                 { self.header(ctx) }
                 <main>
                     <p class="notes-state" role="status">{ self.connection_text() }</p>
@@ -309,6 +309,15 @@ impl SpeakerNotesWindow {
                 <button type="button" class="btn small" aria-label={kill_label} onclick={ask_for(SpeakerAction::KillOrRestart(number))}>{ kill }</button>
             </li>
         }
+    }
+}
+
+/// Space would otherwise press the clicked control again, instead of playing the run. A click without a count comes
+/// from the keyboard, which keeps its place.
+#[expect(clippy::needless_pass_by_value, reason = "Yew passes events by value")]
+fn release_focus_after_click(event: MouseEvent) {
+    if event.detail() > 0 {
+        platform::blur(":focus");
     }
 }
 
