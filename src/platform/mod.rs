@@ -6,6 +6,7 @@ mod channel;
 mod fetch;
 pub mod file_store;
 mod files;
+mod focus_keeper;
 mod frames;
 mod observe;
 mod panic;

@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, state, status } from "./support/lab.mjs";
+import { button, cuts, dialog, eventually, lab, node, noDialog, oneLeader, seek, split, stage, state, status } from "./support/lab.mjs";
 
 const focused = (page) => page.evaluate(() => document.activeElement?.dataset?.node);
 
@@ -120,4 +120,19 @@ pageTest("the focus returns to the button that opened a dialog, however the dial
     await dialog(page, "Split the network").getByRole("button", { name, exact: true }).press("Enter");
     await eventually(`the focus is back after ${name}`, () => opener.evaluate((one) => one === document.activeElement));
   }
+});
+
+pageTest("the focus stays nearby when the control that was pressed vanishes", { route: "#/raft?seed=42" }, async ({ page }) => {
+  await seek(page, 400);
+  await split(page, { n1: "B", n2: "B" });
+  await page.getByRole("button", { name: /^Heal partition between / }).press("Enter");
+  await stage(page).and(page.locator(":focus")).waitFor();
+  assert.equal(await cuts(page).count(), 0);
+
+  await page.keyboard.press("Tab");
+  await page.keyboard.press("Enter");
+  const bar = page.getByRole("toolbar");
+  await bar.getByRole("button", { name: "Close" }).press("Enter");
+  await bar.waitFor({ state: "detached" });
+  await stage(page).and(page.locator(":focus-within")).waitFor();
 });

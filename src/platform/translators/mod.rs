@@ -33,7 +33,13 @@ pub fn mount<C: BaseComponent>(root: Element, props: C::Properties) -> AppHandle
     // This fails only if an earlier call has already subscribed.
     let _ = tracing::subscriber::set_global_default(RenderListener);
     ROOTS.with_borrow_mut(|roots| roots.push(root.clone().into()));
+    super::focus_keeper::start();
     Renderer::with_root_and_props(root, props).render()
+}
+
+/// Whether `node` is Netsplit's, and not part of a page that embeds it.
+pub(super) fn is_ours(node: &Node) -> bool {
+    ROOTS.with_borrow(|roots| roots.iter().any(|root| root.contains(Some(node))))
 }
 
 fn remember(records: &Array) {
