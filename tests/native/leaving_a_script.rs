@@ -6,9 +6,11 @@ use netsplit_engine::player::{Side, SpeedMode};
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_lessons::example::{read_lesson, run_of};
 use netsplit_lessons::{Guide, State};
+use netsplit_sim::Outcome;
 use std::rc::Rc;
 
 const PROPOSAL: &str = include_str!("../cases/examples/paxos-by-hand.md");
+const WRITE: &str = include_str!("../cases/examples/quorum-given-version.md");
 const FRAME: f64 = 0.05;
 
 struct Talk {
@@ -86,6 +88,24 @@ fn after_a_crash_and_play_messages_flow_again() {
         talk.send(Msg::TogglePlay);
         assert!(talk.chooses_a_value());
     }
+}
+
+#[test]
+fn a_request_of_the_lecturers_own_is_delivered_without_pressing_play() {
+    let mut talk = Talk::lesson(WRITE);
+    talk.finish_step();
+    talk.act("kill n1");
+    talk.act("c1 read to=n2 key=x");
+    let has_read = |talk: &Talk| {
+        let player = talk.playback.player();
+        let read = player.world().client_operations().last().filter(|it| it.f == "read");
+        read.and_then(|it| it.ended.clone()).map(|(_, outcome)| outcome)
+    };
+    let outcome = (0..600).find_map(|_| {
+        talk.frame();
+        has_read(&talk)
+    });
+    assert_eq!(outcome, Some(Outcome::Ok(Some("v1".to_owned()))));
 }
 
 #[test]

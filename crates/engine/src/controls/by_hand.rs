@@ -91,6 +91,15 @@ pub(super) fn note_action(playback: &mut Playback, input: &Input) {
     playback.wants_flow = !is_step_by_hand(input) && (playback.wants_flow || is_held);
 }
 
+/// Whether the reader has just made a request in a lesson whose script holds the messages. It would wait for ever,
+/// because a lesson at rest is paused, and its script knows nothing of this request.
+pub(super) fn is_request_stranded(playback: &Playback, inputs: &[Input]) -> bool {
+    playback.wants_flow
+        && !playback.has_chosen_by_hand
+        && playback.player().timeline.branches.read_only_index().is_some()
+        && inputs.iter().any(|input| matches!(input, Input::Command { .. }))
+}
+
 /// Lets messages flow again once the reader has left a script that was recorded by hand. Otherwise the protocol
 /// would seem to be stuck. Returns whether it has done so.
 pub(super) fn release_if_script_is_left(playback: &mut Playback) -> bool {

@@ -168,7 +168,7 @@ impl Playback {
             let why = explain(&self.current_player(side).get(), input);
             self.notice = why.map(Notice::Explanation);
         }
-        if self.resumes_on_action {
+        if self.resumes_on_action || by_hand::is_request_stranded(self, inputs) {
             self.set_playing(true);
         }
 
