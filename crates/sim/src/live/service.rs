@@ -48,8 +48,12 @@ pub struct Service<P: ProtocolView> {
     /// Says how much of the service fails, in the lab's own unit, such as keys. A lab needs this if its needs differ in
     /// weight, or if only some of the requests for one need fail.
     pub shortfall: fn(&LiveContext<P>, &Observation) -> u64,
-    /// Describes acknowledged data that a fault has made the protocol discard, although no property forbids that.
+    /// Describes data that a fault has made the protocol discard, although no property forbids that.
     pub discarded: fn(&LiveContext<P>) -> Option<String>,
+    /// Says in one sentence which cluster of the lab's product the settings describe, in that product's words.
+    pub cluster: fn(&LiveContext<P>) -> String,
+    /// Says how the settings put data at risk. If this is empty, the table quotes the settings' labels instead.
+    pub risks: fn(&LiveContext<P>) -> String,
 }
 
 impl<P: ProtocolView> Service<P> {
@@ -77,6 +81,8 @@ impl<P: ProtocolView> Service<P> {
             is_background: |_| false,
             shortfall: |_, _| 0,
             discarded: |_| None,
+            cluster: |_| String::new(),
+            risks: |_| String::new(),
         }
     }
 }

@@ -25,4 +25,6 @@ pub trait System: Sim {
     fn is_background(&self, need: Need) -> bool;
     fn shortfall(&self, observation: &Observation) -> u64;
     fn discarded(&self) -> Option<String>;
+    fn cluster(&self) -> String;
+    fn risks(&self) -> String;
 }

@@ -192,6 +192,14 @@ impl<P: ProtocolView> System for World<P> {
     fn discarded(&self) -> Option<String> {
         (service::<P>().discarded)(&self.live_context())
     }
+
+    fn cluster(&self) -> String {
+        (service::<P>().cluster)(&self.live_context())
+    }
+
+    fn risks(&self) -> String {
+        (service::<P>().risks)(&self.live_context())
+    }
 }
 
 impl<P: ProtocolView> World<P> {
