@@ -9,7 +9,7 @@ use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Product;
-use netsplit_sim::{Cause, Param, SettingError};
+use netsplit_sim::{Cause, Param, SettingError, System};
 
 /// A large cluster has many failures that are alike, so each needs fewer trials.
 const LARGE_CLUSTER_TRIALS: usize = 2;
@@ -154,6 +154,11 @@ impl Survey {
         }
         self.groups.retain(|group| !group.failures.is_empty());
         self.findings.push(finding);
+    }
+
+    /// Returns the lab's service in a run without any failure.
+    pub(crate) fn service(&self) -> Option<&dyn System> {
+        self.healthy[0].run.world.service()
     }
 
     /// Whether the lab has a property that guards acknowledged data.

@@ -1,13 +1,14 @@
 //! Tests `like`, and what the products add to their labs. `real_servers` compares them with recordings.
 
 use super::command::{failure, failures};
+use super::rows::check_rows;
 use super::{placed_in, setup, survey_until};
 use crate::command_line::stdout;
 use netsplit_catalogue::labs::{self, NOT_MODELLED};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_engine::scenario::Scenario;
 use netsplit_sim::{Health, Outcome, ServiceState};
-use netsplit_survival::Kind;
+use netsplit_survival::{Kind, Table};
 use netsplit_test_kit::inspect::violated;
 use netsplit_test_kit::replay::typed;
 use netsplit_test_support::runs::{Played, assert_says, lab};
@@ -229,13 +230,59 @@ fn load_does_not_change_what_cassandra_survives() {
 
 #[test]
 fn the_summary_warns_of_unclean_elections_and_of_last_write_wins() {
-    assert_says(&summary("#/isr?like=kafka&brokers=2&clean_election=off"), &[DATA_AT_RISK]);
     assert_says(
-        &summary("#/quorum?like=cassandra&nodes=3"),
-        &[DATA_AT_RISK, "“Keep siblings” is set to off"],
+        &summary("#/isr?like=kafka&brokers=2&clean_election=off"),
+        &[DATA_AT_RISK, "unclean.leader.election.enable=true"],
     );
+    assert_says(&summary("#/quorum?like=cassandra&nodes=3"), &[DATA_AT_RISK, "The last write wins"]);
     assert_says(&summary("#/quorum?nodes=3&siblings=off"), &[DATA_AT_RISK]);
     assert!(!summary("#/quorum?nodes=3").contains(DATA_AT_RISK));
+}
+
+#[test]
+fn a_products_table_begins_with_its_cluster() {
+    for (address, cluster) in [
+        ("#/raft?like=etcd&servers=2&learners=1", "This etcd cluster has 3 members, including 1 learner."),
+        ("#/zab?like=zookeeper&servers=3", "This ZooKeeper ensemble has 3 servers."),
+        ("#/replica-sets?seed=1", "This MongoDB replica set has 3 members, and uses w: majority."),
+        (
+            "#/replica-sets?arbiters=1",
+            "This MongoDB replica set has 3 members, including 1 arbiter, and uses w: 1.",
+        ),
+        (
+            "#/isr?like=kafka",
+            "This Kafka partition has replication.factor=3, min.insync.replicas=1 and acks=all.",
+        ),
+        (
+            "#/quorum?like=cassandra&nodes=3&write_level=QUORUM",
+            "This Cassandra cluster has 3 nodes and a replication factor of 3, and it reads at ONE and writes at QUORUM.",
+        ),
+    ] {
+        let summary = Table::of(&survey_until(&opened(address), |_, _| true)).summary;
+        assert!(summary.starts_with(cluster), "{summary}");
+    }
+}
+
+#[test]
+fn cassandras_table_at_one_has_no_quorum_and_no_siblings() {
+    let table = stdout(&["survive", "#/quorum?like=cassandra&nodes=3"]);
+    assert_says(&table, &["Each side can write at ONE."]);
+    for word in ["quorum", "sibling", "r + w"] {
+        assert!(!table.to_lowercase().contains(word), "{table}");
+    }
+}
+
+#[test]
+fn with_acks_0_kafka_warns_of_lost_records_and_its_leaders_crash_loses_some() {
+    let survey = survey_until(&opened("#/isr?like=kafka&acks=0"), |_, size| size == 2);
+    check_rows(&survey);
+    let table = Table::of(&survey);
+    assert_says(
+        &table.summary,
+        &["It keeps running after any one crash.", "With acks=0, records can be lost"],
+    );
+    let leader = &table.sections[0].rows[0];
+    assert_eq!((&*leader.label, leader.outcome.is_data_lost()), ("The leader", true));
 }
 
 #[test]

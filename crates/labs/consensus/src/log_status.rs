@@ -44,10 +44,21 @@ pub trait LogStatus: LogService {
     fn repairs(_world: &LiveContext<Self>) -> Vec<Repair> {
         Vec::new()
     }
+    /// See [`Service::cluster`].
+    fn cluster(_world: &LiveContext<Self>) -> String {
+        String::new()
+    }
 }
 
 pub const fn service<P: LogStatus>() -> Service<P> {
-    Service { progress, condition, repairs: P::repairs, describe, ..Service::new(needs, request, timing) }
+    Service {
+        progress,
+        condition,
+        repairs: P::repairs,
+        describe,
+        cluster: P::cluster,
+        ..Service::new(needs, request, timing)
+    }
 }
 
 /// In a run without clients, the servers only want a leader.

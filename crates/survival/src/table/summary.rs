@@ -3,12 +3,18 @@
 use super::{NAMES_MAX, complete_groups, verdict};
 use crate::outcome::Harm;
 use crate::{Failure, Finding, Kind, Outcome, Survey};
-use netsplit_sim::{Param, names_in_words, sentences};
+use netsplit_sim::{Param, System, names_in_words, sentences};
 use netsplit_text::{t, tn, tr};
 
-/// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
+/// Names a product's cluster, and sums up what it survives. A lab without a table gives its reason.
 pub fn summary(survey: &Survey) -> String {
     let Some(baseline) = &survey.baseline else { return tr(survey.lab.about.no_table).to_owned() };
+    let cluster = survey.product.and(survey.service()).map_or_default(System::cluster);
+    sentences(&[&cluster, &resilience(survey, baseline)])
+}
+
+/// Says how many crashes the cluster survives, and names the nodes and sites whose loss alone it doesn't.
+fn resilience(survey: &Survey, baseline: &Outcome) -> String {
     let flaw = match baseline.harm {
         Harm::Unknown => {
             return t!("Even without a failure, Netsplit can't tell whether the service works.").to_owned();
@@ -49,7 +55,11 @@ fn risk(survey: &Survey, baseline: &Outcome) -> String {
         t!("“{setting}” is set to {value}", setting = tr(param.label), value = param.format_with_unit(*value))
     };
     let causes: Vec<String> = survey.settings_against_durability().iter().map(describe).collect();
+    let risks = survey.service().map_or_default(System::risks);
     match (causes.is_empty(), is_news) {
+        // Data that was never acknowledged can be at risk too.
+        (true, _) if !risks.is_empty() => risks,
+        (false, _) if !risks.is_empty() => sentences(&[warning, &risks]),
         (false, _) => {
             sentences(&[warning, &t!("One reason is that {settings}.", settings = causes.join("; "))])
         }
@@ -197,13 +207,13 @@ pub fn footnote(survey: &Survey) -> String {
     }
     let runs = survey.run_count();
     let losses = if survey.findings().iter().any(|finding| finding.outcome.is_data_lost()) {
-        t!("Acknowledged data was lost in some of these {runs} runs.", runs)
+        t!("Data was lost in some of these {runs} runs.", runs)
     } else if survey.checks_durability() {
         t!("No loss of acknowledged data was detected in these {runs} runs.", runs)
     } else {
         t!("The table is based on {runs} runs.", runs)
     };
-    let caveat = tr(survey.lab.about.caveat);
+    let caveat = tr(survey.product.map_or(survey.lab.about.caveat, |product| product.caveat));
     sentences(&[&losses, &timing(survey), spares(survey), caveat, &services_in_splits(survey)])
 }
 
@@ -223,12 +233,11 @@ fn timing(survey: &Survey) -> String {
         let note = t!("Their timeouts are longer than the lab's usual ones, to suit the delays.");
         return if survey.has_longer_timeouts { note.to_owned() } else { String::new() };
     };
-    let model = t!(
+    t!(
         "They are modelled on {product}. Unless you have set other timeouts, servers use that product's defaults, \
          and clients retry after 2 s.",
         product = product.title()
-    );
-    sentences(&[&model, tr(product.caveat)])
+    )
 }
 
 /// Real replicas are somewhere, and a partition can go either way.

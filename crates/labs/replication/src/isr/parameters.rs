@@ -94,6 +94,11 @@ impl Config {
         self.eligible_leaders.then(|| self.effective_min_isr())
     }
 
+    /// If a commit needs every broker, even an unclean election finds one with all committed records.
+    pub fn can_elect_stale_leader(&self) -> bool {
+        !self.clean_election && self.strict_min_isr() != Some(self.brokers)
+    }
+
     pub fn broker_ids(&self) -> impl Iterator<Item = NodeId> + use<> {
         (0..self.brokers).map(|nth| NodeId(nth as u16))
     }

@@ -109,8 +109,7 @@ impl Properties for Isr {
         if config.acks == Acks::One {
             run.give_up(&[NO_ACKNOWLEDGED_RECORD_LOST], &[param::acks.key]);
         }
-        // If a commit needs every broker, even an unclean election finds one with all committed records.
-        if !config.clean_election && config.strict_min_isr() != Some(config.brokers) {
+        if config.can_elect_stale_leader() {
             run.give_up(
                 &[NO_COMMITTED_RECORD_LOST, NO_ACKNOWLEDGED_RECORD_LOST],
                 &[param::clean_election.key],

@@ -10,7 +10,7 @@ use netsplit_kit::quorum::Tally;
 use netsplit_kit::reach::delivers;
 use netsplit_kit::script::set;
 use netsplit_sim::{Description, Micros, NodeId, Observation, Repair, ServiceState};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 /// Returns a server that gets no heartbeats whoever leads, although its vote requests arrive and raise the term.
 fn disrupter(world: &World) -> Option<NodeId> {
@@ -46,6 +46,19 @@ fn disruption(world: &World, disrupter: NodeId) -> Description {
 impl LogStatus for Raft {
     fn election_timeout(config: &Config) -> Micros {
         config.timeout_max
+    }
+
+    fn cluster(world: &World) -> String {
+        let members = world.config.servers + world.config.learners;
+        match world.config.learners {
+            0 => tn!(members, "This etcd cluster has {n} member.", "This etcd cluster has {n} members."),
+            learners => tn!(
+                learners,
+                "This etcd cluster has {members} members, including {n} learner.",
+                "This etcd cluster has {members} members, including {n} learners.",
+                members
+            ),
+        }
     }
 
     fn describe_failover(world: &World) -> Description {

@@ -6,6 +6,7 @@ mod fault_model;
 mod live;
 mod messages;
 mod picture;
+mod product;
 mod status;
 mod view;
 

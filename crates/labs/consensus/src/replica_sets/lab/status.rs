@@ -1,6 +1,7 @@
 //! The status: who can write, and whether an acknowledged write is safe.
 
 use super::live::{World, newest_primary};
+use super::product::{cluster, risks};
 use crate::log_service::{LogService, all_clients, clients, could_lead, reached_by, servers, write};
 use crate::replica_sets::{Kind, ReplicaSet, Role};
 use crate::replies;
@@ -19,6 +20,8 @@ pub const SERVICE: Service<ReplicaSet> = Service {
     condition: |world| if lasting_primary(world).is_some() { Condition::Normal } else { Condition::Impaired },
     reliance: |kind, _| (kind == Kind::Server).then(|| t!("Every write goes through the primary.")),
     describe,
+    cluster,
+    risks,
     ..Service::new(needs, request, timing)
 };
 

@@ -4,7 +4,7 @@ use crate::log_service::LogService;
 use crate::log_status::{LogStatus, electable, stale_leader};
 use crate::zab::{Client, Config, Disk, Phase, Server, Step, Zab};
 use netsplit_sim::{Description, LiveContext, Micros, Observation, ServiceState};
-use netsplit_text::t;
+use netsplit_text::{t, tn};
 
 type World<'a> = LiveContext<'a, Zab>;
 
@@ -33,6 +33,14 @@ impl LogService for Zab {
 impl LogStatus for Zab {
     fn election_timeout(config: &Config) -> Micros {
         config.timeout_max
+    }
+
+    fn cluster(world: &World) -> String {
+        tn!(
+            world.config.servers,
+            "This ZooKeeper ensemble has {n} server.",
+            "This ZooKeeper ensemble has {n} servers."
+        )
     }
 
     fn describe_failover(world: &World) -> Description {

@@ -8,6 +8,7 @@ mod fault_model;
 mod live;
 mod messages;
 mod picture;
+mod product;
 mod replicas;
 mod status;
 mod view;

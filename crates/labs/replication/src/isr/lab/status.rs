@@ -1,6 +1,7 @@
 //! The status: whether records are committed and read, and on how many replicas.
 
 use super::live::{World, produce};
+use super::product::{cluster, discarded, risks};
 use super::replicas::{Leadership, election_obstacle, has_controller, reached_by};
 use crate::isr::{Acks, Config, Isr, Kind};
 use crate::log_clients::{ReplicatedLog, waiting_time};
@@ -20,6 +21,9 @@ pub const SERVICE: Service<Isr> = Service {
     reliance,
     describe,
     is_replicated: |kind| kind == Kind::Controller,
+    discarded,
+    cluster,
+    risks,
     ..Service::new(needs, request, timing)
 };
 

@@ -8,6 +8,7 @@ mod keys;
 mod live;
 mod messages;
 mod picture;
+mod product;
 mod reach;
 mod status;
 mod view;

@@ -2,10 +2,11 @@
 
 use super::keys::{self, judged_keys};
 use super::live::{World, clients, main_key};
+use super::product::{self, cluster, is_cassandra, risks};
 use super::reach::{Access, Reach};
 use crate::observed::{are_links_even, impaired_if, needs_of, no_requests, users};
 use crate::quorum::Quorum;
-use crate::quorum::parameters::Product;
+use crate::quorum::cassandra::OpKind;
 use crate::quorum::versioning::reconciled;
 use netsplit_kit::reach::{components, is_responsive};
 use netsplit_kit::script::run_command;
@@ -21,6 +22,8 @@ pub const SERVICE: Service<Quorum> = Service {
     condition: |world| impaired_if(has_rival_quorums(world)),
     restart_first,
     describe,
+    cluster,
+    risks,
     ..Service::new(needs, request, timing)
 };
 
@@ -59,7 +62,7 @@ fn request(world: &World, need: Need) -> Request {
 /// crashed, each of them would wait for a timeout of its own.
 fn can_driver_choose(world: &World) -> bool {
     let network = world.network;
-    world.config.like == Product::Cassandra
+    is_cassandra(world)
         && network.cuts.is_empty()
         && network.rules.is_empty()
         && world.ids().all(|node| is_responsive(world, node))
@@ -159,7 +162,10 @@ fn available(reach: &Reach, worst: &Access) -> Description {
         return Description::new(t!("Available."), t!("Concurrent writes have left siblings."));
     }
     let margin = margin(reach, worst, among);
-    let reason = margin.as_ref().map_or_else(|| caveat(world), |margin| strength(reach, margin));
+    let reason = match &margin {
+        Some(margin) if !is_cassandra(world) => strength(reach, margin),
+        _ => caveat(world),
+    };
     Description { margin, ..Description::new(t!("Available."), reason) }
 }
 
@@ -214,6 +220,8 @@ fn caveat(world: &World) -> String {
     let config = world.config;
     let caveat = if config.has_local_quorums() && !config.do_quorums_overlap() {
         t!("A read can miss another data centre's write.")
+    } else if is_cassandra(world) && !config.sloppy {
+        return product::freshness(config);
     } else if !config.do_quorums_overlap() {
         t!("Reads might be stale because R + W ≤ N.")
     } else if config.sloppy {
@@ -231,7 +239,11 @@ fn caveat(world: &World) -> String {
 fn unreliable(reach: &Reach) -> Description {
     let world = reach.world;
     if has_rival_quorums(world) {
-        let risk = t!("Each side has its own quorum for {key}.", key = reach.key);
+        let risk = if is_cassandra(world) {
+            product::rivalry(world.config)
+        } else {
+            t!("Each side has its own quorum for {key}.", key = reach.key)
+        };
         Description::new(t!("Available, but replicas can diverge."), risk)
     } else if world.network.config.loss > 0 {
         Description::new(t!("Unreliable."), t!("One lost message can make a request time out."))
@@ -266,6 +278,12 @@ fn obstacle(reach: &Reach, unserved: &[&Access]) -> Option<String> {
     Some(match worst.reached {
         0 if are_all_down && judged_keys(world).len() > 1 => t!("Every replica of {key} is down.", key),
         0 if are_all_down || world.network.cuts.is_empty() => return None,
+        _ if is_cassandra(world) && !write.are_enough() => {
+            product::shortage(config, &clients, key, OpKind::Write, write)
+        }
+        _ if is_cassandra(world) && !read.are_enough() => {
+            product::shortage(config, &clients, key, OpKind::Read, read)
+        }
         0 => t!("{clients} can't reach any server for {key}.", clients, key),
         _ if !write.are_enough() => tn!(
             write.reached,
