@@ -27,7 +27,7 @@ pub struct Outcome {
     pub scenario: Scenario,
     pub(crate) harm: Harm,
     pub(crate) is_data_lost: bool,
-    /// Whether requests failed before a service that stays degraded had settled.
+    /// Whether requests failed before the service had recovered, or had settled in a degraded state.
     pub(crate) has_failed_at_first: bool,
     /// What the run in `scenario` shows by itself.
     pub(crate) evidence: Rc<Evidence>,

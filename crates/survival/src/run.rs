@@ -5,8 +5,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
-    FORECAST_EVENTS, Input, Micros, NodeSet, Outlook, RunOutcome, ServiceState, SettingError, Sim, Status,
-    TimedInput, When,
+    FORECAST_EVENTS, Input, Micros, NodeSet, Outcome, Outlook, RunOutcome, ServiceState, SettingError, Sim,
+    Status, TimedInput, When,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -149,6 +149,12 @@ impl Run {
             self.let_settle();
         }
         self.read()
+    }
+
+    /// Whether a client has been refused, or has given up, after `time` µs.
+    pub fn has_failed_request_since(&self, time: Micros) -> bool {
+        let mut ends = self.world.client_operations().iter().filter_map(|operation| operation.ended.as_ref());
+        ends.any(|(at, outcome)| *at > time && !matches!(outcome, Outcome::Ok(_)))
     }
 
     /// Returns a guess at how long a request takes, in µs.

@@ -123,6 +123,7 @@ impl Bench<'_> {
         let settled = run.scenario();
         let mut scenario = settled.clone();
         let mut damage = self.damage(&run);
+        let has_failed_request = run.has_failed_request_since(struck.world.when().at);
 
         // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.
         run.act(failure.repair());
@@ -164,7 +165,11 @@ impl Bench<'_> {
             scenario,
             harm,
             is_data_lost: damage.is_data_lost,
-            has_failed_at_first: harm == Harm::Degraded && !struck.read().shortfall.is_none(),
+            has_failed_at_first: match harm {
+                Harm::None => has_failed_request,
+                Harm::Degraded => !struck.read().shortfall.is_none(),
+                _ => false,
+            },
             evidence: Rc::new(evidence),
         }
     }

@@ -48,7 +48,9 @@ impl<'a> Cases<'a> {
     /// The verdict, but without the time that a recovery takes.
     fn class(&self) -> (Harm, String) {
         let worst = self.worst();
-        (worst.harm, verdict::verdict(&worst, self.0[0].failure, &[]))
+        // The verdict names the side if that tells the reader anything.
+        let harm = if let Harm::OneSide(_) = worst.harm { Harm::OneSide(None) } else { worst.harm };
+        (harm, verdict::verdict(&worst, self.0[0].failure, &[]))
     }
 
     fn worst(&self) -> Outcome {

@@ -37,10 +37,13 @@ fn recovery(trials: &[&Trial]) -> String {
     interruptions.sort_unstable();
     let Some(wait) = interruptions.get(3 * interruptions.len() / 4) else { return t!("works").to_owned() };
     let time = rough_time(*wait);
-    if interruptions.len() == trials.len() {
-        t!("back in about {time}", time)
-    } else {
-        t!("works, or is back in about {time}", time)
+    let is_always_hit = interruptions.len() == trials.len();
+    let loses_requests = trials.iter().any(|trial| trial.outcome.has_failed_at_first);
+    match (is_always_hit, loses_requests) {
+        (true, false) => t!("back in about {time}", time),
+        (false, false) => t!("works, or is back in about {time}", time),
+        (true, true) => t!("fails some requests for about {time}", time),
+        (false, true) => t!("works, or fails some requests for about {time}", time),
     }
 }
 
