@@ -100,3 +100,11 @@ hostTest("on a phone, an embed grows to show its whole table, and a row leads ba
   await rows.last().getByRole("button").click();
   await eventually("the stage is in view", async () => (await stage(page).boundingBox()).y >= 0);
 });
+
+const WITHOUT_TABLE = ARTICLE.replace(/<netsplit-lab .*<\/netsplit-lab>/s, '<netsplit-lab lab="shards" autoplay survival></netsplit-lab>');
+
+hostTest("an embed of a lab without a table plays, and says why it has none", WITHOUT_TABLE, {}, async ({ page }) => {
+  await table(page, "complete").getByText("which shards it owns").waitFor();
+  await eventually("it plays", async () => (await state(page)).running);
+  assert.equal(await table(page, "complete").getByRole("button").count(), 0);
+});

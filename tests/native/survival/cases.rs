@@ -61,7 +61,7 @@ fn two_crashes_that_can_hit_the_leader_take_as_long_as_its_own() {
 
 #[test]
 fn a_replicated_service_is_no_single_point_of_failure() {
-    for (lab, node) in [("spanner", "Shard A"), ("coordination", "ZooKeeper"), ("chain", "Master")] {
+    for (lab, node) in [("spanner", "Shard A"), ("chain", "Master")] {
         let table = table_until(lab, &[], |kind, _| matches!(kind, Kind::Split | Kind::Link));
         assert_says(&table.summary, &[node, "for a replicated service"]);
         assert!(!table.summary.contains("of failure"), "{}", table.summary);
@@ -84,11 +84,16 @@ fn a_row_gives_the_worst_share_of_keys() {
 }
 
 #[test]
-#[ignore = "slow: `cargo xtask test --full` runs it"]
-fn a_service_whose_requests_fail_is_not_merely_degraded() {
-    let table = table_of_crashes("deployment", &[]);
-    assert_eq!(labelled(&table, "Any other 2 nodes").verdict, "works only in part");
-    assert!(table.sections[0].rows.iter().any(|row| row.verdict.starts_with("fails some requests")));
+fn requests_that_fail_are_not_said_to_come_back() {
+    let table = table_until("quorum", &[], |_, size| size == 2);
+    assert_says(&labelled(&table, "Any node").verdict, &["works, or fails some requests for about"]);
+}
+
+#[test]
+fn failures_that_leave_one_of_two_equal_sides_working_share_a_row() {
+    let settings = [("like", "etcd"), ("servers", "3"), ("learners", "1")];
+    let table = table_until("raft", &settings, |kind, _| kind == Kind::Link);
+    assert_eq!(row(&table, &["cut n1 n4 | n2 n3"]).label, "Any 2 nodes");
 }
 
 #[test]
@@ -105,16 +110,6 @@ fn a_split_serves_every_user_of_a_crdt() {
     let table = table("crdt", &[]);
     let split = table.sections.iter().find(|section| section.kind == Kind::Split).expect("there are splits");
     assert_eq!(split.rows[0].verdict, "works on both sides");
-}
-
-#[test]
-fn last_write_wins_loses_data_in_a_split() {
-    let verdict_of_split = |conflicts| {
-        let table = table_until("multi-leader", &[("conflicts", conflicts)], |kind, _| kind == Kind::Split);
-        row(&table, &["cut Centre1 | Centre2 Centre3"]).verdict.clone()
-    };
-    assert_eq!(verdict_of_split("the latest wins"), "works on both sides, and loses data");
-    assert_eq!(verdict_of_split("both are kept"), "works on both sides");
 }
 
 #[test]
@@ -152,7 +147,10 @@ fn a_failure_loses_data_if_it_takes_every_member_that_an_acknowledgement_needs()
         failures.map(|it| it.actions.join(", ")).collect::<Vec<_>>(),
         ["kill n1, kill n2", "kill n1, kill n3", "kill n1, kill n4", "kill East"]
     );
-    assert_says(&table.summary, &["It survives any one crash.", "“Write concern (w)” is set to 2"]);
+    assert_says(
+        &table.summary,
+        &["It survives any one crash.", "With w: 2, a write is acknowledged before a majority"],
+    );
 }
 
 #[test]

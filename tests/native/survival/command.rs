@@ -85,6 +85,15 @@ fn a_lab_without_a_service_says_in_one_sentence_why_it_has_no_table() {
 }
 
 #[test]
+fn a_lab_whose_table_would_mislead_gives_its_reason_instead() {
+    for (lab, reason) in [("shards", "which shards it owns"), ("proof-of-work", "luck decides")] {
+        let text = stdout(&["survive", lab]);
+        assert!(text.contains(reason) && text.lines().count() == 1, "{text}");
+        assert!(failures(&[lab]).is_empty());
+    }
+}
+
+#[test]
 fn a_flaw_that_needs_no_failure_is_not_blamed_on_the_nodes() {
     let table = stdout(&["survive", "rpc", "--set", "loss=100"]);
     assert!(table.starts_with("Even without a failure, it stops.\n"), "{table}");

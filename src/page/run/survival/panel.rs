@@ -150,6 +150,7 @@ impl Component for SurvivalPanel {
             <div class="survival" ref={self.root.clone()} data-survival={phase}>
                 { spare_sites.as_ref().map(|sites| mover_view(player, sites, dispatch)) }
                 if let Some(product) = product { <p class="survival-product">{ t!("Modelled on {product}", product = product.title()) }</p> }
+                if !has_table { <p class="survival-hint">{ t!("This lab has no table.") }</p> }
                 { self.summary_view() }
                 if offers_sites { <p class="survival-hint">{ t!("To add data centres, use “Set up”.") }</p> }
                 if has_table { { self.buttons_view(ctx) } }

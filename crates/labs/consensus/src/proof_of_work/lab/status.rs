@@ -24,7 +24,6 @@ pub const SERVICE: Service<Node> = Service {
     repairs: |world| VersionSplit::of(world).and_then(|split| split.downgrades(world)).into_iter().collect(),
     restart_first: |world| world.ids().filter(|node| world.node(*node).fault.is_none()).collect(),
     describe,
-    is_background: |need| need.user != SHOP,
     ..Service::new(needs, request, timing)
 };
 

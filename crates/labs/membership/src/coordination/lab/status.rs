@@ -11,14 +11,8 @@ use netsplit_sim::{
 };
 use netsplit_text::{t, tn};
 
-pub const SERVICE: Service<Node> = Service {
-    progress,
-    condition,
-    reliance,
-    describe,
-    is_replicated: |kind| kind == Kind::Service,
-    ..Service::new(needs, request, timing)
-};
+pub const SERVICE: Service<Node> =
+    Service { progress, condition, reliance, describe, ..Service::new(needs, request, timing) };
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
     matches!(kind, Kind::Service).then(|| t!("Clients never talk to each other directly."))

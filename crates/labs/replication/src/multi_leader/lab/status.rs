@@ -9,7 +9,7 @@ use crate::local_clients::clients;
 use crate::local_status::{
     REPLICATION, WRITE, availability, describe_store, divergence, progress, refused, request,
 };
-use crate::multi_leader::{Config, Kind, MultiLeader, Topology, Write};
+use crate::multi_leader::{Config, Kind, MultiLeader, Topology};
 use crate::observed::{impaired_if, is_in_reach, needs_of};
 use netsplit_kit::conflicts::Conflicts;
 use netsplit_kit::status_words::names;
@@ -23,8 +23,6 @@ pub const SERVICE: Service<MultiLeader> = Service {
     restart_first,
     reliance,
     describe,
-    is_background: |need| need.part == REPLICATION,
-    discarded,
     ..Service::new(needs, request, timing)
 };
 
@@ -100,38 +98,6 @@ fn conflict_rule(config: &Config) -> &'static str {
         Conflicts::KeepBoth => t!("Conflicting writes become siblings."),
         Conflicts::Merge => t!("Conflicting writes are merged."),
     }
-}
-
-fn discarded(world: &World) -> Option<String> {
-    if has_stranded_updates(world) {
-        return Some(t!("Acknowledged writes are lost unless a crashed leader comes back.").to_owned());
-    }
-    lost_conflict(world)
-}
-
-/// Finds a write that has lost a conflict with one that was made much earlier or later. Without a fault, the later
-/// one's leader would have seen the earlier one.
-fn lost_conflict(world: &World) -> Option<String> {
-    if world.config.by_stamp && world.config.conflicts != Conflicts::LastWins {
-        return None;
-    }
-    let replication_time = world.config.servers * world.slowest_delay();
-    let logs = replicas(world).map(|leader| &world.node(leader).disk.log);
-    let log = logs.max_by_key(|log| log.len())?;
-    let mut pairs = log.iter().flat_map(|one| log.iter().map(move |other| (one, other)));
-    let (earlier, later) =
-        pairs.find(|(one, other)| one.made + replication_time < other.made && are_in_conflict(one, other))?;
-    Some(t!(
-        "{earlier} and {later} were both accepted, but they conflict, so one of them is discarded.",
-        earlier = earlier.to_string(),
-        later = later.to_string()
-    ))
-}
-
-fn are_in_conflict(earlier: &Write, later: &Write) -> bool {
-    earlier.key == later.key
-        && earlier.version.value != later.version.value
-        && !later.version.past.contains(earlier.version.dot)
 }
 
 fn failover(world: &World) -> Option<Description> {

@@ -15,13 +15,8 @@ use netsplit_sim::{
 };
 use netsplit_text::t;
 
-pub const SERVICE: Service<Register> = Service {
-    progress,
-    condition,
-    describe,
-    is_background: |need| need.part == REPLICATION,
-    ..Service::new(needs, request, timing)
-};
+pub const SERVICE: Service<Register> =
+    Service { progress, condition, describe, ..Service::new(needs, request, timing) };
 
 fn needs(world: &World) -> Vec<Need> {
     needs_of(clients(world), &[WRITE, if world.config.is_cp() { READ } else { REPLICATION }])

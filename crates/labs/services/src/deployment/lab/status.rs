@@ -27,8 +27,6 @@ pub const SERVICE: Service<Deployment> = Service {
     repairs,
     reliance,
     describe,
-    gateway: Some(BALANCER),
-    shortfall,
     ..Service::new(needs, request, timing)
 };
 
@@ -66,10 +64,6 @@ fn condition(world: &World) -> Condition {
     } else {
         Condition::Normal
     }
-}
-
-fn shortfall(world: &World, _: &Observation) -> u64 {
-    (ALL - success_rate(world)).max(can_time_out(world).into())
 }
 
 fn repairs(world: &World) -> Vec<Repair> {

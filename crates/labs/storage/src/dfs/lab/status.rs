@@ -18,7 +18,6 @@ pub const SERVICE: Service<Files> = Service {
     condition,
     reliance,
     describe,
-    gateway: Some(MASTER),
     ..Service::new(needs, |_, need| append(need.user).into(), timing)
 };
 

@@ -20,7 +20,6 @@ pub const SERVICE: Service<Node> = Service {
     are_parts_exclusive: true,
     reliance,
     describe,
-    is_replicated: |kind| kind != Kind::Client,
     ..Service::new(needs, request, timing)
 };
 
