@@ -38,6 +38,10 @@ function followSize(place, table, fit) {
     if (place.clientWidth === 0) return;
     const isStacked = place.toggleAttribute("data-stacked", place.clientWidth < WIDTH_MIN);
     stage = isStacked ? stage || Math.round(place.clientHeight * STAGE_SHARE) : 0;
+    // A lab without a table has only a sentence there, so the stage gets the rest.
+    if (isStacked && table.querySelector("[data-survival=complete]:not(:has(li))")) {
+      stage = Math.max(stage, place.clientHeight - table.clientHeight - SLACK);
+    }
     place.style.setProperty("--stage-height", `${stage}px`);
     // The table empties whenever it starts again, and the host page shouldn't jump each time.
     const least = table.querySelector("[data-survival=running]") ? needed : 0;

@@ -320,7 +320,8 @@ impl Fields {
         is_lesson: bool,
     ) -> Html {
         let player = player.get();
-        let offers_table = player.lab().capabilities.is_listed && !is_lesson;
+        let offers_table =
+            player.lab().capabilities.is_listed && player.lab().about.no_table.is_empty() && !is_lesson;
         let nodes = if self.nodes.len() <= NODE_SWITCHES_MAX { &self.nodes[..] } else { &[] };
         let titles: Vec<&str> = nodes.iter().map(|(_, title)| title.as_str()).collect();
         let part = |part: &String| part_switch(part, |label| self.listed("hide", part, label));
