@@ -31,6 +31,7 @@ pub use variant::Variant;
 
 use crate::Points;
 use crate::plan::{Item, Plan};
+use crate::words::is_invisible;
 use netsplit_text::{t, tr};
 
 /// What a teacher sets for a class: exercises, followed by challenges. Both are called tasks.
@@ -110,10 +111,4 @@ fn hash(text: &str) -> u32 {
 /// Makes text from outside safe to print on one line, and cuts it off after `limit` characters.
 fn printable(text: &str, limit: usize) -> String {
     text.chars().take(limit).map(|c| if c.is_control() || is_invisible(c) { ' ' } else { c }).collect()
-}
-
-/// Returns whether a character has no width. Such characters slip in when text is copied, and some of them
-/// reverse the text that follows.
-fn is_invisible(c: char) -> bool {
-    matches!(c, '\u{ad}' | '\u{200b}'..='\u{200f}' | '\u{2028}'..='\u{202e}' | '\u{2060}'..='\u{2069}' | '\u{feff}' | '\u{fffe}' | '\u{ffff}')
 }

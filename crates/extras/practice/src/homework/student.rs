@@ -1,6 +1,6 @@
 //! Student IDs.
 
-use super::is_invisible;
+use crate::words::is_invisible;
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::fmt;
