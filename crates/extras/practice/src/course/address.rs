@@ -1,6 +1,6 @@
 //! The URLs of a course and of the course editor.
 
-use super::{Course, SHIPPED, Shipped};
+use super::{Course, SHIPPED, Shipped, file};
 use crate::plan::excerpt;
 use netsplit_catalogue::route;
 use netsplit_engine::scenario::{payload, query};
@@ -72,7 +72,7 @@ fn source_of(name: &str) -> Result<Source, String> {
         });
     }
     let bytes = payload::decode_checked(name).map_err(|why| why.to_string())?;
-    Ok(Source::Link(String::from_utf8_lossy(&bytes[1..]).into_owned()))
+    Ok(Source::Link(file::with_escaped_prose(&String::from_utf8_lossy(&bytes[1..]))))
 }
 
 impl Course {

@@ -1,5 +1,6 @@
 //! Reads and writes a course as a small Markdown file.
 
+use super::line::{ListLine, Marker, is_dash, is_quote, plain, spaced};
 use super::{Activity, Contents, Course, ENTRIES_MAX, Entry, WEEKS_MAX, Week};
 use crate::homework::HomeworkError;
 use crate::plan::{self, TITLE_MAX, excerpt};
@@ -27,63 +28,74 @@ enum Section {
     Body,
 }
 
-impl Course {
-    /// Parses a course file.
-    ///
-    /// # Errors
-    /// Fails at the first line that is malformed or names something that doesn't exist.
-    pub fn read(text: &str) -> Result<Self, CourseError> {
-        let mut course = Course::default();
-        let mut section = Section::BeforeTitle;
-        let contents = Contents::load();
-        for (line, number) in text.trim_start_matches('\u{feff}').lines().zip(1..) {
-            let read = course.read_line(line.trim(), section, &contents);
-            section = read.map_err(|why| CourseError { line: number, why })?;
+/// A course file that has been read up to some line.
+struct Reader {
+    course: Course,
+    contents: Contents,
+    section: Section,
+    /// The names of the settings so far.
+    settings: Vec<String>,
+    /// The activity of the entries in the line above, whose IDs might continue.
+    listing: Option<Activity>,
+}
+
+impl Reader {
+    fn read_line(&mut self, line: &str, below: &str) -> Result<(), String> {
+        let listing = self.listing.take();
+        match self.section {
+            _ if line.is_empty() => {}
+            Section::BeforeTitle if is_fence(line) && self.settings.is_empty() => {
+                self.section = Section::FrontMatter;
+            }
+            Section::FrontMatter if is_fence(line) => self.section = Section::BeforeTitle,
+            Section::FrontMatter => self.read_setting(line)?,
+            _ if is_rule(line) => {}
+            Section::BeforeTitle => {
+                let Some((1, text)) = heading(line, below) else { return Err(missing_title()) };
+                self.course.title = title(text)?;
+                self.section = Section::Body;
+            }
+            Section::Body => self.read_body_line(line, below, listing)?,
         }
-        if section == Section::Body { Ok(course) } else { Err(CourseError { line: 1, why: missing_title() }) }
+        Ok(())
     }
 
-    fn read_line(&mut self, line: &str, section: Section, contents: &Contents) -> Result<Section, String> {
-        let (marker, rest) = line.split_once([' ', '\t']).unwrap_or((line, ""));
-        match (section, marker) {
-            (_, "") => {}
-            (Section::BeforeTitle, "---") => return Ok(Section::FrontMatter),
-            (Section::FrontMatter, "---") => return Ok(Section::BeforeTitle),
-            (Section::FrontMatter, _) => self.read_setting(line)?,
-            (Section::BeforeTitle, "#") => {
-                self.title = title(rest)?;
-                return Ok(Section::Body);
-            }
-            (Section::BeforeTitle, _) => return Err(missing_title()),
-            (Section::Body, "##") if self.weeks.len() == WEEKS_MAX => {
-                return Err(t!(
-                    "a course can have at most {most} weeks. Split it into two",
-                    most = WEEKS_MAX
-                ));
-            }
-            (Section::Body, "##") => self.weeks.push(Week { title: title(rest)?, ..Week::default() }),
-            (Section::Body, "-" | "*") => {
-                let no_week = || t!("this entry isn't in a week. Add a line such as `## Consensus` above it");
-                self.weeks.last_mut().ok_or_else(no_week)?.read_entries(rest, contents)?;
-            }
-            (Section::Body, _) if line.starts_with('#') => {
-                return Err(t!("start each week's title with `##` and a space").to_owned());
-            }
-            (Section::Body, _) => {
-                let paragraph = self.weeks.last_mut().map_or(&mut self.about, |week| &mut week.note);
-                if !paragraph.is_empty() {
-                    paragraph.push(' ');
-                }
-                paragraph.push_str(line.strip_prefix('\\').unwrap_or(line));
-            }
+    fn read_body_line(&mut self, line: &str, below: &str, listing: Option<Activity>) -> Result<(), String> {
+        let list = ListLine::of(line);
+        if let Some(text) = line.strip_prefix('\\') {
+            self.add_prose(text);
+        } else if !line.starts_with('#') && list.is_meant_as_entries(&self.contents) {
+            self.add_entries(&list.entries().ok_or_else(|| unknown_entry(list.text))?)?;
+        } else if let Some((level, text)) = heading(line, below) {
+            self.add_week(level, text)?;
+        } else if let Some(entries) = listing.and_then(|activity| list.continued(activity, &self.contents)) {
+            self.add_entries(&entries)?;
+        } else if is_setting(line) {
+            return Err(t!(
+                "move `{line}` to the top of the file, between two lines of `---`",
+                line = excerpt(line)
+            ));
+        } else {
+            self.add_prose(line);
         }
-        Ok(section)
+        Ok(())
     }
 
     fn read_setting(&mut self, line: &str) -> Result<(), String> {
-        match line.split_once(':').map(|(name, value)| (name.trim(), value.trim())) {
-            Some(("seed", seed)) => self.seed = plan::parse_seed(seed).map_err(|why| why.to_string())?,
-            Some(("starts", date)) if is_date(date) => self.starts = Some(date.to_owned()),
+        let (name, value) = line.split_once(':').unwrap_or((line, ""));
+        let name = plain(name.trim().trim_matches(is_quote));
+        let value = value.trim().trim_matches(is_quote);
+        match name.as_str() {
+            _ if self.settings.contains(&name) => {
+                return Err(t!("`{name}` is given twice. Remove one of the two lines", name));
+            }
+            "seed" => self.course.seed = plan::parse_seed(value).map_err(|why| why.to_string())?,
+            "starts" if is_date(&plain(value)) => self.course.starts = Some(plain(value)),
+            _ if line.starts_with('#') => {
+                return Err(
+                    t!("the settings must end before this line. Add a line of `---` below them").to_owned()
+                );
+            }
             _ => {
                 return Err(t!(
                     "can't read `{line}`. Write `starts: 2027-01-31` or `seed: 7`",
@@ -91,7 +103,73 @@ impl Course {
                 ));
             }
         }
+        self.settings.push(name);
         Ok(())
+    }
+
+    fn add_week(&mut self, level: usize, text: &str) -> Result<(), String> {
+        if level != 2 {
+            return Err(t!("start each week's title with `##` and a space").to_owned());
+        }
+        if self.course.weeks.len() == WEEKS_MAX {
+            return Err(t!("a course can have at most {most} weeks. Split it into two", most = WEEKS_MAX));
+        }
+        self.course.weeks.push(Week { title: title(text)?, ..Week::default() });
+        Ok(())
+    }
+
+    fn add_prose(&mut self, text: &str) {
+        let course = &mut self.course;
+        let paragraph = course.weeks.last_mut().map_or(&mut course.about, |week| &mut week.note);
+        if !paragraph.is_empty() {
+            paragraph.push(' ');
+        }
+        paragraph.push_str(text);
+    }
+
+    fn add_entries(&mut self, entries: &[Entry]) -> Result<(), String> {
+        let no_week = || t!("this entry isn't in a week. Add a line such as `## Consensus` above it");
+        let week = self.course.weeks.last_mut().ok_or_else(no_week)?;
+        if week.entries.len() + entries.len() > ENTRIES_MAX {
+            return Err(t!(
+                "a week can have at most {most} entries. Move some to another week",
+                most = ENTRIES_MAX
+            ));
+        }
+
+        entries.iter().try_for_each(|entry| self.contents.check(entry))?;
+        week.add(entries.to_vec());
+        if entries.iter().any(|entry| !week.entries.contains(entry)) {
+            return Err(HomeworkError::Challenges.to_string());
+        }
+        self.listing = entries.last().map(|entry| entry.activity);
+        Ok(())
+    }
+}
+
+impl Course {
+    /// Parses a course file.
+    ///
+    /// # Errors
+    /// Fails at the first line that is malformed or names something that doesn't exist.
+    pub fn read(text: &str) -> Result<Self, CourseError> {
+        let mut reader = Reader {
+            course: Course::default(),
+            contents: Contents::load(),
+            section: Section::BeforeTitle,
+            settings: Vec::new(),
+            listing: None,
+        };
+        let lines: Vec<String> =
+            text.replace("\r\n", "\n").split(['\n', '\r', '\u{2028}']).map(spaced).collect();
+        for (line, number) in lines.iter().zip(1..) {
+            let below = lines.get(number).map_or("", String::as_str);
+            reader.read_line(line, below).map_err(|why| CourseError { line: number, why })?;
+        }
+        match reader.section {
+            Section::Body => Ok(reader.course),
+            _ => Err(CourseError { line: 1, why: missing_title() }),
+        }
     }
 
     /// Sets the first day of week 1, or removes the dates if `date` isn't a valid date.
@@ -100,41 +178,44 @@ impl Course {
     }
 }
 
-impl Week {
-    /// Parses a line such as `worksheet elections:1 ring:2`, which can name several entries.
-    fn read_entries(&mut self, line: &str, contents: &Contents) -> Result<(), String> {
-        let entries = entries(line).ok_or_else(|| {
-            let words = Activity::ALL.map(Activity::keyword).join(", ");
-            t!(
-                "can't read `{line}`. Write one of the words {words}, and then an ID",
-                line = excerpt(line),
-                words
-            )
-        })?;
-        if self.entries.len() + entries.len() > ENTRIES_MAX {
-            return Err(t!(
-                "a week can have at most {most} entries. Move some to another week",
-                most = ENTRIES_MAX
-            ));
-        }
+/// Returns whether a line is `---`, or the dash that a word processor has made of it.
+fn is_fence(line: &str) -> bool {
+    line.chars().all(is_dash)
+}
 
-        entries.iter().try_for_each(|entry| contents.check(entry))?;
-        self.add(entries.clone());
-        if entries.iter().any(|entry| !self.entries.contains(entry)) {
-            return Err(HomeworkError::Challenges.to_string());
+/// Returns whether a line only separates or underlines other lines.
+fn is_rule(line: &str) -> bool {
+    let is_stroke = |c: char| is_dash(c) || "*_= ".contains(c);
+    line.chars().all(is_stroke) && line.len() >= "---".len()
+}
+
+/// Returns the level and the text of a heading, which starts with `#` or is underlined. As in a lesson, exactly
+/// `---` is no underline.
+fn heading<'a>(line: &'a str, below: &str) -> Option<(usize, &'a str)> {
+    let text = line.trim_start_matches('#');
+    let is_underlined =
+        |stroke: char, least: usize| below.len() >= least && below.chars().all(|c| c == stroke);
+    match &line[..line.len() - text.len()] {
+        "" if is_underlined('=', 3) => Some((1, line)),
+        "" => is_underlined('-', 4).then_some((2, line)),
+        marks => {
+            let unclosed = text.trim_start().strip_suffix(marks).filter(|rest| rest.ends_with(' '));
+            Some((marks.len(), unclosed.unwrap_or(text)))
         }
-        Ok(())
     }
 }
 
-/// Splits a line into an activity and its ids, without checking the ids.
-pub(super) fn entries(line: &str) -> Option<Vec<Entry>> {
-    let mut words = line.split([' ', '\t', ',']).filter(|word| !word.is_empty());
-    let keyword = words.next()?;
-    let activity =
-        Activity::ALL.into_iter().find(|activity| activity.keyword().eq_ignore_ascii_case(keyword))?;
-    let entries: Vec<Entry> = words.map(|id| Entry::new(activity, id)).collect();
-    (!entries.is_empty()).then_some(entries)
+fn is_setting(line: &str) -> bool {
+    match line.split_once(':') {
+        Some(("seed", seed)) => plan::parse_seed(seed).is_ok(),
+        Some(("starts", date)) => is_date(date.trim()),
+        _ => false,
+    }
+}
+
+fn unknown_entry(line: &str) -> String {
+    let words = Activity::ALL.map(Activity::keyword).join(", ");
+    t!("can't read `{line}`. Write one of the words {words}, and then an ID", line = excerpt(line), words)
 }
 
 fn missing_title() -> String {
@@ -166,14 +247,26 @@ fn is_date(text: &str) -> bool {
     (1..=12).contains(&month) && (1..=days).contains(&day)
 }
 
-/// Writes a paragraph on one line. A backslash keeps it from being read as a heading or an entry.
+/// Puts a backslash before a line of prose that might be read as anything else.
+fn escaped(line: &str) -> String {
+    let list = ListLine::of(line);
+    let is_plain = list.marker == Marker::None && list.activity().is_none() && !is_setting(line);
+    if is_plain { line.to_owned() } else { format!("\\{line}") }
+}
+
+/// Escapes the prose in a link's file. Links write every entry with a dash, and older ones escape less.
+pub(super) fn with_escaped_prose(text: &str) -> String {
+    let Some((header, body)) = text.split_once("\n#") else { return text.to_owned() };
+    let line =
+        |line: &str| if line.starts_with(['#', '-', '*', '\\']) { line.to_owned() } else { escaped(line) };
+    let lines: Vec<String> = format!("#{body}").split('\n').map(line).collect();
+    format!("{header}\n{}", lines.join("\n"))
+}
+
+/// Writes a paragraph on one line.
 fn write_paragraph(out: &mut fmt::Formatter, text: &str) -> fmt::Result {
-    let line = text.split_whitespace().collect::<Vec<_>>().join(" ");
-    match line.chars().next() {
-        None => Ok(()),
-        Some('#' | '-' | '*' | '\\') => write!(out, "\n\\{line}\n"),
-        Some(_) => write!(out, "\n{line}\n"),
-    }
+    let line = spaced(text);
+    if line.is_empty() { Ok(()) } else { write!(out, "\n{}\n", escaped(&line)) }
 }
 
 /// Writes the course's file.
@@ -183,10 +276,10 @@ impl fmt::Display for Course {
         if let Some(date) = &self.starts {
             writeln!(out, "starts: {date}")?;
         }
-        writeln!(out, "seed: {}\n---\n\n# {}", self.seed, self.title.trim())?;
+        writeln!(out, "seed: {}\n---\n\n# {}", self.seed, spaced(&self.title))?;
         write_paragraph(out, &self.about)?;
         for week in &self.weeks {
-            writeln!(out, "\n## {}", week.title.trim())?;
+            writeln!(out, "\n## {}", spaced(&week.title))?;
             write_paragraph(out, &week.note)?;
             if !week.entries.is_empty() {
                 writeln!(out)?;

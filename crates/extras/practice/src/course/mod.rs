@@ -4,6 +4,7 @@
 mod address;
 mod contents;
 mod file;
+mod line;
 mod shipped;
 
 pub use address::{CourseAddress, Source};

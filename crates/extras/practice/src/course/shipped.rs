@@ -1,6 +1,7 @@
 //! The courses that come with Netsplit.
 
-use super::{Course, Week, file};
+use super::line::ListLine;
+use super::{Course, Week};
 use netsplit_text::{msg, tr};
 
 /// A built-in course. Its strings are marked for translation.
@@ -22,7 +23,11 @@ impl Shipped {
         let week = |(title, note, entries): &ShippedWeek| Week {
             title: tr(title).to_owned(),
             note: tr(note).to_owned(),
-            entries: entries.split(';').filter_map(file::entries).flatten().collect(),
+            entries: entries
+                .split(';')
+                .filter_map(|line| ListLine::of(line.trim()).entries())
+                .flatten()
+                .collect(),
         };
         let title = tr(self.title).to_owned();
         let about = tr(self.about).to_owned();

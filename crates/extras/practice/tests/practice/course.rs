@@ -86,7 +86,7 @@ fn a_mistake_in_a_file_is_reported_with_its_line_and_a_remedy() {
         ("---\nstarts: 2027-02-29\n---\n# T", 2, "Write `starts: 2027-01-31`"),
         ("---\nseed: x\n---\n# T", 2, "Use a whole number"),
         ("# T\n- lesson paxos", 2, "isn't in a week"),
-        ("# T\n##Week", 2, "with `##` and a space"),
+        ("# T\n# Week", 2, "with `##` and a space"),
         ("# T\n## W\n- video paxos", 3, "lesson, chapter, challenge"),
         ("# T\n## W\n- lesson", 3, "and then an ID"),
         ("# T\n## W\n- lesson raft", 3, "leader-election"),

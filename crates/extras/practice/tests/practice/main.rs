@@ -9,3 +9,4 @@ mod moodle;
 mod reader;
 mod safety;
 mod transcript;
+mod typed_courses;
