@@ -28,7 +28,7 @@ const [server, browser] = [await serve(), await launch()];
 for (const folder of process.argv.slice(2)) {
   const texts = readdirSync(folder).map((name) => readFileSync(join(folder, name), "utf8"));
   const { page } = await newPage(browser, { smooth: true });
-  await page.goto(`${server.url}/#/mark?${texts[0].match(/#\/homework\?(.*)&hand-in/)[1]}`);
+  await page.goto(`${server.url}/#/mark?${texts[0].match(/#\/homework\?(.*)/)[1]}`);
   await page.locator("[data-marked]").waitFor({ state: "attached" });
   const [total, longest, count] = await page.evaluate(mark, texts);
   console.log(`${folder}: ${count} hand-ins marked in ${(total / 1000).toFixed(1)} s; longest stall ${Math.round(longest)} ms`);

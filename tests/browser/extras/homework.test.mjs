@@ -33,7 +33,7 @@ if (THOROUGH)
     await enter(field(page, "Points for Raft · Two leaders in one term"), "9");
     await page.getByText("Total: 15 points").waitFor();
     const link = await field(page, "The link for your class").inputValue();
-    assert.match(link, /#\/homework\?kinds=elections:2&challenges=raft\/same-term:9&seed=\d+&title=Week%203$/);
+    assert.match(link, /#\/homework\?check=\w+&kinds=elections:2&challenges=raft\/same-term:9&title=Week%203&seed=\d+$/);
     await page.getByText("It doesn't prove who found the answer.").waitFor();
     await page.getByText("Any student can find the answers").waitFor();
     assert.equal(

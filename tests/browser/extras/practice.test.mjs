@@ -159,7 +159,7 @@ pageTest(
     assert.equal(await title.inputValue(), "Resit");
     await title.fill("");
     assert.equal(await page.locator("[data-variant]").count(), 30);
-    assert.ok(page.url().endsWith("#/exam?kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
+    assert.ok(page.url().endsWith("#/exam?check=43393d&kinds=vector-clocks:2,elections:2&variants=30&seed=2027"), page.url());
 
     await page.getByText("Downloads and class links").click();
     const [download] = await Promise.all([page.waitForEvent("download"), button(page, "Download JSON").click()]);

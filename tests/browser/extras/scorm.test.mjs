@@ -60,7 +60,7 @@ pageTest(
       await answerAll(homework, parts);
       await button(homework, "Hand in").click();
       const link = await field(homework, "The link with your answers").inputValue();
-      await eventually("the answers are committed", async () => link.endsWith(await page.evaluate(() => window.committed?.suspend_data || "nothing")));
+      await eventually("the answers are committed", async () => link.includes(await page.evaluate(() => window.committed?.suspend_data || "nothing")));
       let cmi = await leave(page);
       assert.deepEqual([cmi.core.lesson_status, cmi.core.exit, cmi.core.score.raw], ["incomplete", "suspend", ""]);
 

@@ -1,5 +1,6 @@
 //! The URLs of the practice and exam pages.
 
+use super::check;
 use super::dice::Dice;
 use super::kind::{Kind, Level, Task};
 use super::kinds;
@@ -54,7 +55,8 @@ impl Query {
             }
             Ok((name.to_owned(), query::decoded(value.unwrap_or_default()).into_owned()))
         };
-        query::pairs(query).map(pair).collect::<Result<_, _>>().map(Query)
+        let pairs = query::pairs(check::verified(query)?).filter(|(name, _)| *name != check::NAME);
+        pairs.map(pair).collect::<Result<_, _>>().map(Query)
     }
 
     pub(super) fn get(&self, name: &str) -> Option<&str> {
@@ -133,11 +135,6 @@ pub(super) fn joined(items: impl IntoIterator<Item = impl ToString>) -> String {
     items.into_iter().map(|item| item.to_string()).collect::<Vec<_>>().join(",")
 }
 
-pub(super) fn query_string(settings: &[(&str, String)]) -> String {
-    let given = settings.iter().filter(|(_, value)| !value.is_empty());
-    given.map(|(name, value)| format!("{name}={value}")).collect::<Vec<_>>().join("&")
-}
-
 impl fmt::Display for Address {
     fn fmt(&self, out: &mut fmt::Formatter) -> fmt::Result {
         let selected = |separator: char, kinds: &Selection| match kinds[..] {
@@ -152,8 +149,9 @@ impl fmt::Display for Address {
                 write!(out, "#/practice/{}?level={}{seed}{}", kind.id, level.number(), selected('&', among))
             }
             Address::Worksheet { items, seed, index } => {
-                write!(out, "#/practice?kinds={}&seed={seed}", joined(items))?;
-                if *index > 0 { write!(out, "&exercise={}", index + 1) } else { Ok(()) }
+                let exercise = if *index > 0 { (index + 1).to_string() } else { String::new() };
+                let settings = [("kinds", joined(items)), ("exercise", exercise)];
+                write!(out, "#/practice?{}", check::query(&settings, *seed))
             }
         }
     }
@@ -187,12 +185,11 @@ impl Plan {
         let settings = [
             ("kinds", joined(&self.items)),
             ("variants", self.variants.to_string()),
-            ("seed", self.seed.to_string()),
             ("sides", if self.is_double_sided { "2".to_owned() } else { String::new() }),
             ("title", encoded(&self.title)),
             ("instructions", encoded(&self.instructions)),
         ];
-        format!("#/exam?{}", query_string(&settings))
+        format!("#/exam?{}", check::query(&settings, self.seed))
     }
 
     /// Returns variant 1 as a worksheet. The worksheet's URL reveals the exam's seed.

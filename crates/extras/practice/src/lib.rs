@@ -8,6 +8,7 @@
 
 mod address;
 mod attempt;
+mod check;
 mod claim;
 pub mod course;
 mod dice;

@@ -61,6 +61,9 @@ pub enum PlanError {
     /// Too few or too many exercises.
     #[error("{}", t!("you chose {found} exercises. Choose between 1 and {most}", found = .0, most = ITEMS.end()))]
     Items(usize),
+    /// A link doesn't match its check.
+    #[error("{}", t!("this link is incomplete. Copy the whole link again. If you changed its seed yourself, delete the part that starts with `check=`, up to the first `&`"))]
+    Incomplete,
     /// An unknown setting in a URL.
     #[error("{}", t!("the link has an unknown setting `{name}`. Available settings: {known}", name = .0, known = .1))]
     Setting(String, String),

@@ -12,9 +12,8 @@ pub use contents::Contents;
 pub use file::{CourseError, FILE_BYTES_MAX};
 pub use shipped::{SHIPPED, Shipped};
 
-use crate::address::query_string;
 use crate::homework::CHALLENGES_MAX;
-use crate::{DEFAULT_LEVEL, Level};
+use crate::{DEFAULT_LEVEL, Level, check};
 use netsplit_catalogue::route::chapter_address;
 use percent_encoding::{NON_ALPHANUMERIC, utf8_percent_encode};
 
@@ -71,6 +70,15 @@ pub struct Assignment {
     pub ids: Vec<String>,
     /// Its address, relative to Netsplit's page.
     pub address: String,
+}
+
+impl Assignment {
+    /// Returns whether `address` sets the same tasks with the same seed, with or without a check and a title.
+    pub fn is_at(&self, address: &str) -> bool {
+        let is_essential = |part: &&str| !part.starts_with("check=") && !part.starts_with("title=");
+        let own = self.address.split(['?', '&']).filter(is_essential);
+        own.eq(address.split(['?', '&']).filter(is_essential))
+    }
 }
 
 impl Activity {
@@ -162,7 +170,9 @@ impl Course {
             Activity::Lesson | Activity::Chapter | Activity::Challenge => {
                 Entry::new(activity, first).preview_address()
             }
-            Activity::Worksheet => format!("#/practice?kinds={}&seed={}", ids.join(","), self.seed),
+            Activity::Worksheet => {
+                format!("#/practice?{}", check::query(&[("kinds", ids.join(","))], self.seed))
+            }
             Activity::Homework => format!("#/homework?{}", self.homework_query(week)?),
         };
         Some(Assignment { activity, ids, address })
@@ -186,10 +196,9 @@ impl Course {
         let settings = [
             ("kinds", exercises.join(",")),
             ("challenges", challenges.join(",")),
-            ("seed", self.seed.to_string()),
             ("title", utf8_percent_encode(&week.title, NON_ALPHANUMERIC).to_string()),
         ];
-        Some(query_string(&settings))
+        Some(check::query(&settings, self.seed))
     }
 
     /// Returns the index of the week that contains a day, counted from the start of the course.

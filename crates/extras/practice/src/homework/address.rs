@@ -3,9 +3,9 @@
 use super::challenge::{CHALLENGES_MAX, ChallengeItem};
 use super::hand_in::{HandIn, Refusal};
 use super::{Homework, printable};
-use crate::Address;
-use crate::address::{Query, joined, query_string};
+use crate::address::{Query, joined};
 use crate::plan::{self, PlanError, TITLE_MAX};
+use crate::{Address, check};
 use netsplit_catalogue::labs;
 use netsplit_engine::scenario::preset::DEFAULT_SEED;
 use netsplit_text::t;
@@ -136,40 +136,47 @@ impl Homework {
     /// # Errors
     /// Fails if the link leads to any other page.
     pub fn query_in(link: &str) -> Result<String, HomeworkError> {
+        // A link that was copied from a mail can be wrapped, quoted and in angle brackets.
+        let link: String = link.lines().map(|line| line.trim_matches([' ', '\t', '<', '>'])).collect();
         let route = link.trim().split_once("#/").and_then(|(_, route)| route.split_once('?'));
         match route {
             Some(("homework" | "mark", query)) if !query.is_empty() => Ok(query.to_owned()),
             Some(("practice", query)) => match Address::parse(&format!("?{query}"))? {
-                Address::Worksheet { items, seed, .. } => Ok(Homework::of_worksheet(items, seed).query()),
+                Address::Worksheet { items, seed, .. } => Ok(Homework::of_worksheet(items, seed).query(None)),
                 _ => Err(HomeworkError::Link),
             },
             _ => Err(HomeworkError::Link),
         }
     }
 
-    fn query(&self) -> String {
+    /// Returns the query, with a setting that says how to open the homework.
+    fn query(&self, extra: Option<(&str, String)>) -> String {
         let settings = [
             ("kinds", joined(&self.items)),
             ("challenges", joined(&self.challenges)),
-            ("seed", self.seed.to_string()),
             ("variants", if self.is_worksheet { "1" } else { "" }.to_owned()),
             ("title", utf8_percent_encode(&self.title, NON_ALPHANUMERIC).to_string()),
+            extra.unwrap_or_default(),
         ];
-        query_string(&settings)
+        check::query(&settings, self.seed)
     }
 
     /// Returns the URL for the class.
     pub fn address(&self) -> String {
-        format!("#/homework?{}", self.query())
+        format!("#/homework?{}", self.query(None))
     }
 
     /// Returns the URL at which the teacher changes this homework.
     pub fn edit_address(&self) -> String {
-        self.address() + "&edit=on"
+        self.address_with("edit", "on".to_owned())
+    }
+
+    pub(super) fn address_with(&self, name: &str, value: String) -> String {
+        format!("#/homework?{}", self.query(Some((name, value))))
     }
 
     pub fn mark_address(&self) -> String {
-        format!("#/mark?{}", self.query())
+        format!("#/mark?{}", self.query(None))
     }
 
     /// Returns the URL of an exam with the same exercises. The class knows the homework's seed, so the exam
@@ -184,7 +191,7 @@ impl Homework {
 
     /// Returns the URL that a student hands in. It opens the homework with the student's answers.
     pub fn hand_in_address(&self, hand_in: &HandIn) -> String {
-        format!("{}&{}", self.address(), hand_in.encode())
+        self.address_with("hand-in", hand_in.code())
     }
 }
 

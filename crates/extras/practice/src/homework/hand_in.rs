@@ -104,10 +104,18 @@ pub enum Refusal {
 impl HandIn {
     /// Returns the hand-in as `hand-in=CODE`, which is safe to put in a URL.
     pub fn encode(&self) -> String {
+        format!("{PREFIX}{}", self.code())
+    }
+
+    pub(super) fn code(&self) -> String {
         let json = serde_json::to_vec(self).expect("a hand-in is plain data");
         let mut bytes = vec![FORMAT];
         bytes.extend(deflate::compress_to_vec(&json, 6));
-        format!("{PREFIX}{}", payload::encode_with_checksum(bytes))
+        payload::encode_with_checksum(bytes)
+    }
+
+    pub(super) fn is_in_code(c: char) -> bool {
+        c.is_ascii_alphanumeric() || c == '-' || c == '_'
     }
 
     /// Returns the code of each hand-in in a text, such as an email or a web page.

@@ -32,14 +32,22 @@ fn a_week_becomes_links_with_the_worksheet_and_the_homework_last() {
             "#/lesson/minority",
             "chapters/raft.html",
             "#/raft?challenge=two-leaders",
-            "#/practice?kinds=elections:1,ring&seed=7",
-            "#/homework?kinds=elections:2:10&challenges=raft/vanish&seed=7&title=Raft%20%26%20co",
+            "#/practice?check=184a52&kinds=elections:1,ring&seed=7",
+            "#/homework?check=184a52&kinds=elections:2:10&challenges=raft/vanish&title=Raft%20%26%20co&seed=7",
         ]
     );
     assert_eq!(
         (course.assignments(&course.weeks[1]), course.homework_addresses(&course.weeks[1])),
         (vec![], None)
     );
+}
+
+#[test]
+fn a_tick_under_a_link_without_a_check_still_counts() {
+    let course = Course::read(FILE).expect("it has no mistakes");
+    let homework = course.assignments(&course.weeks[0]).pop().expect("the week has homework");
+    let ticked = "#/homework?kinds=elections:2:10&challenges=raft/vanish&seed=7&title=Raft%20%26%20co";
+    assert!(homework.is_at(ticked) && !homework.is_at(&ticked.replace("seed=7", "seed=8")));
 }
 
 #[test]

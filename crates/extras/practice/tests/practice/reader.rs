@@ -144,7 +144,7 @@ fn practice_addresses_round_trip() {
         "#/practice?kinds=elections,ring",
         "#/practice/ring?level=3",
         "#/practice/ring?level=2&seed=7&kinds=elections,ring",
-        "#/practice?kinds=ring:1,elections:3:10&seed=2027&exercise=2",
+        "#/practice?check=43393d&kinds=ring:1,elections:3:10&exercise=2&seed=2027",
     ] {
         assert_eq!(address(link).unwrap().to_string(), link);
     }

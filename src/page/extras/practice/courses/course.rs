@@ -103,8 +103,8 @@ fn CoursePage(Props { course, address }: &Props) -> Html {
         }
     });
 
-    let on_tick = Callback::from(move |(address, is_ticked): (String, bool)| {
-        set_ticked(&address, is_ticked);
+    let on_tick = Callback::from(move |(assignment, is_ticked): (Assignment, bool)| {
+        set_ticked(&assignment, is_ticked);
         update.force_update();
     });
     let week_view = |(index, week): (usize, &Week)| {
@@ -178,7 +178,11 @@ fn link_text(Assignment { activity, ids, .. }: &Assignment, contents: &Contents)
     }
 }
 
-fn assignment_view(assignment: &Assignment, contents: &Contents, on_tick: &Callback<(String, bool)>) -> Html {
+fn assignment_view(
+    assignment: &Assignment,
+    contents: &Contents,
+    on_tick: &Callback<(Assignment, bool)>,
+) -> Html {
     let Assignment { activity, ids, address } = assignment;
     let is_done = is_done(assignment);
     let facts = match activity {
@@ -194,7 +198,7 @@ fn assignment_view(assignment: &Assignment, contents: &Contents, on_tick: &Callb
         }
     };
     let text = link_text(assignment, contents);
-    let toggled = (address.clone(), !is_done);
+    let toggled = (assignment.clone(), !is_done);
     html! {
         <li data-activity={activity.keyword()} data-done={is_done.to_string()}>
             if activity.is_bundled() {

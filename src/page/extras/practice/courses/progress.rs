@@ -17,22 +17,28 @@ fn is_listed(key: &str, word: &str) -> bool {
     platform::stored(key).is_some_and(|list| list.split(' ').any(|known| known == word))
 }
 
-pub fn is_done(Assignment { activity, ids, address }: &Assignment) -> bool {
+pub fn is_done(assignment: &Assignment) -> bool {
+    let Assignment { activity, ids, .. } = assignment;
     match activity {
         Activity::Lesson => load_progress(&ids[0]) == Progress::Done,
         Activity::Chapter => is_listed(READ, &ids[0]),
         Activity::Challenge => {
             ids[0].split_once('/').is_some_and(|(lab, id)| is_solved(&load_solved_challenges(), lab, id))
         }
-        Activity::Worksheet | Activity::Homework => is_listed(TICKED, address),
+        Activity::Worksheet | Activity::Homework => {
+            platform::stored(TICKED).is_some_and(|list| list.split(' ').any(|known| assignment.is_at(known)))
+        }
     }
 }
 
 /// Ticks off a worksheet or homework, or removes its tick.
-pub fn set_ticked(address: &str, is_ticked: bool) {
+pub fn set_ticked(assignment: &Assignment, is_ticked: bool) {
     let before = platform::stored(TICKED).unwrap_or_default();
-    let others = before.split_whitespace().filter(|known| *known != address);
-    platform::store(TICKED, &others.chain(is_ticked.then_some(address)).collect::<Vec<_>>().join(" "));
+    let others = before.split_whitespace().filter(|known| !assignment.is_at(known));
+    platform::store(
+        TICKED,
+        &others.chain(is_ticked.then_some(assignment.address.as_str())).collect::<Vec<_>>().join(" "),
+    );
 }
 
 /// Renders how much of a course is done.

@@ -77,7 +77,7 @@ pub fn package(homework: &Homework, site: &str) -> Vec<u8> {
         &[
             ("language", &spoken().code),
             ("title", &title),
-            ("address", &escaped(&format!("{site}{}&scorm=on", homework.address()))),
+            ("address", &escaped(&format!("{site}{}", homework.address_with("scorm", "on".to_owned())))),
             ("problem", &escaped(no_lms)),
         ],
     );

@@ -2,8 +2,9 @@
 
 use super::{WEEK_3, class, homework};
 use netsplit_catalogue::route::{self, Route};
-use netsplit_practice::homework::{Homework, HomeworkAddress, StudentId, Variant};
-use netsplit_practice::{Attempt, Exam, Task};
+use netsplit_practice::homework::{Homework, HomeworkAddress, HomeworkError, StudentId, Variant};
+use netsplit_practice::plan::{Plan, PlanError};
+use netsplit_practice::{Address, Attempt, Exam, Task};
 use std::collections::BTreeSet;
 
 fn opened(address: &str) -> HomeworkAddress {
@@ -18,7 +19,10 @@ fn tasks(homework: &Homework, id: &str) -> Vec<Task> {
 
 #[test]
 fn every_address_of_a_homework_leads_back_to_it() {
-    assert_eq!(homework(WEEK_3).address(), format!("#/homework?{WEEK_3}"));
+    assert_eq!(
+        homework(WEEK_3).address(),
+        "#/homework?check=184a52&kinds=elections:2,ring:1:10&challenges=raft/same-term&title=Week%203&seed=7"
+    );
     assert_eq!(opened("#/homework"), HomeworkAddress::Edit(None));
     for query in
         [WEEK_3, "challenges=raft/vanish:12&title=%26%23%3F%C3%A4", "kinds=ring&challenges=&variants=1"]
@@ -34,6 +38,47 @@ fn every_address_of_a_homework_leads_back_to_it() {
         );
     }
     assert_eq!(Homework::labs_in("challenges=2pc/x,nope/y,raft/z"), ["two-phase-commit", "raft"]);
+}
+
+#[test]
+fn a_link_that_is_cut_off_anywhere_says_so() {
+    let cuts = |address: String| {
+        let query = address.split_once('?').unwrap().1.to_owned();
+        (1..query.len()).map(move |end| query[..end].to_owned())
+    };
+    for seed in [1, 11, 482_913_057] {
+        let it = Homework { seed, ..homework(WEEK_3) };
+        let blank = Variant::new(&it, &StudentId::parse("ann").unwrap()).unwrap().blank();
+        let links = [it.address(), it.edit_address(), it.mark_address(), it.hand_in_address(&blank)];
+        for cut in links.into_iter().flat_map(cuts) {
+            assert_eq!(
+                HomeworkAddress::parse(&cut),
+                Err(HomeworkError::Plan(PlanError::Incomplete)),
+                "{cut}"
+            );
+        }
+        for cut in cuts(it.plan().worksheet().to_string()) {
+            assert_eq!(Address::parse(&format!("?{cut}")), Err(PlanError::Incomplete), "{cut}");
+        }
+        for cut in cuts(it.plan().address()) {
+            assert_eq!(Plan::parse(&cut, 0), Err(PlanError::Incomplete), "{cut}");
+        }
+    }
+}
+
+#[test]
+fn a_teacher_can_edit_a_checked_link_and_copy_it_from_a_mail() {
+    let link = homework(WEEK_3).address();
+    let read = |link: &str| Homework::parse(&Homework::query_in(link)?);
+    for (old, new) in [("Week%203", "Week 4"), ("ring:1:10", "ring:1:20"), ("same-term", "vanish")] {
+        assert_eq!(read(&link.replace(old, new)), Ok(homework(&WEEK_3.replace(old, new))));
+    }
+    for copied in [format!("{link}."), format!("> <{}\r\n> {}>", &link[..40], &link[40..])] {
+        assert_eq!(read(&copied), Ok(homework(WEEK_3)), "{copied}");
+    }
+    let reseeded = link.replace("seed=7", "seed=8");
+    assert!(read(&reseeded).unwrap_err().to_string().contains("delete the part that starts with `check=`"));
+    assert_eq!(read(&format!("#/homework?{}", reseeded.split_once('&').unwrap().1)).unwrap().seed, 8);
 }
 
 #[test]

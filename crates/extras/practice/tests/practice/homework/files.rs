@@ -147,6 +147,7 @@ fn the_scorm_manifest_lists_exactly_the_files_of_the_package() {
     let page = &files[attribute("resource", "href")];
     assert!(
         !page.contains("<b>")
-            && page.contains("\"https://example.org/?lang=de#/homework?kinds=ring:2&amp;seed=1")
+            && page.contains("\"https://example.org/?lang=de#/homework?check=")
+            && page.contains("&amp;scorm=on&amp;seed=1\"")
     );
 }
