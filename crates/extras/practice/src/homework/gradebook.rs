@@ -1,5 +1,6 @@
 //! Decides which of a student's hand-ins counts, and names the students who have none that does.
 
+use super::journal::Entry;
 use super::marking::{Marked, Marking};
 use super::student::StudentId;
 use crate::words::list;
@@ -72,6 +73,7 @@ impl Marking {
                 marked.status = if is_chosen(marked) { Status::Chosen } else { Status::Rejected };
             }
         }
+        self.journal.push(Entry::Chosen(source.to_owned()));
         Some(student)
     }
 

@@ -4,7 +4,8 @@ use super::student::StudentId;
 use super::{Homework, printable};
 use crate::Answer;
 use crate::plan::TITLE_MAX;
-use miniz_oxide::{deflate, inflate};
+use miniz_oxide::inflate::stream::{self, InflateState};
+use miniz_oxide::{DataFormat, MZFlush, MZStatus, deflate, inflate};
 use netsplit_engine::scenario::payload::{self, LinkError};
 use netsplit_text::t;
 use serde::{Deserialize, Serialize};
@@ -42,7 +43,7 @@ pub struct HandIn {
 }
 
 /// The reason why a file or a link can't be marked.
-#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize, thiserror::Error)]
 pub enum Refusal {
     /// The text contains no code.
     #[error("{}", t!("No hand-in was found here. Ask for the link or the text file from the homework page."))]
@@ -101,6 +102,11 @@ pub enum Refusal {
     NoVariant,
 }
 
+/// Thousands of short codes must not unpack to a megabyte each.
+fn json_limit(packed: &[u8]) -> usize {
+    JSON_MAX.min(JSON_MAX / 32 + 32 * packed.len())
+}
+
 impl HandIn {
     /// Returns the hand-in as `hand-in=CODE`, which is safe to put in a URL.
     pub fn encode(&self) -> String {
@@ -118,10 +124,20 @@ impl HandIn {
         c.is_ascii_alphanumeric() || c == '-' || c == '_'
     }
 
-    /// Returns the code of each hand-in in a text, such as an email or a web page.
-    pub(super) fn codes_in(text: &str) -> impl Iterator<Item = &str> {
-        let is_code = |c: char| c.is_ascii_alphanumeric() || c == '-' || c == '_';
-        text.split(PREFIX).skip(1).filter_map(move |rest| rest.split(|c| !is_code(c)).next())
+    pub(super) fn is_intact(code: &str) -> bool {
+        payload::decode_checked(code).is_ok()
+    }
+
+    /// Returns the number of characters in the code whose bytes are at the start of `bytes`. Compressed data
+    /// marks its own end.
+    pub(super) fn code_length(bytes: &[u8]) -> Option<usize> {
+        const CHECKSUM_BYTES: usize = 2;
+        let [FORMAT, packed @ ..] = bytes else { return None };
+        let mut json = vec![0; json_limit(packed)];
+        let mut state = InflateState::new_boxed(DataFormat::Raw);
+        let result = stream::inflate(&mut state, packed, &mut json, MZFlush::Finish);
+        let length = 1 + result.bytes_consumed + CHECKSUM_BYTES;
+        (result.status == Ok(MZStatus::StreamEnd)).then(|| (length * 4).div_ceil(3))
     }
 
     /// Reads the first hand-in in a text.
@@ -129,15 +145,14 @@ impl HandIn {
     /// # Errors
     /// Fails if there is no hand-in, or if it can't be decoded.
     pub fn read(text: &str) -> Result<Self, Refusal> {
-        HandIn::decode(HandIn::codes_in(text).next().ok_or(Refusal::NoHandIn)?)
+        let (_, rest) = text.split_once(PREFIX).ok_or(Refusal::NoHandIn)?;
+        HandIn::decode(rest.split(|c| !HandIn::is_in_code(c)).next().unwrap_or_default())
     }
 
     pub(super) fn decode(code: &str) -> Result<Self, Refusal> {
         match payload::decode_checked(code).as_deref() {
             Ok([FORMAT, packed @ ..]) => {
-                // Thousands of short codes must not unpack to a megabyte each.
-                let limit = JSON_MAX.min(JSON_MAX / 32 + 32 * packed.len());
-                let json = inflate::decompress_to_vec_with_limit(packed, limit).ok();
+                let json = inflate::decompress_to_vec_with_limit(packed, json_limit(packed)).ok();
                 json.and_then(|json| serde_json::from_slice(&json).ok()).ok_or(Refusal::Damaged)
             }
             Ok(_) | Err(LinkError::Newer(_)) => Err(Refusal::Newer),
@@ -158,9 +173,22 @@ impl HandIn {
     }
 
     /// Returns whether the student has answered nothing at all.
-    pub(super) fn is_blank(&self) -> bool {
+    pub fn is_blank(&self) -> bool {
         self.answers.iter().flatten().all(Option::is_none)
             && self.runs.iter().all(|run| run.trim().is_empty())
+    }
+
+    /// Takes over each run in `earlier` that solves a challenge which this hand-in doesn't solve. Returns whether
+    /// there was one.
+    pub fn keep_solved_runs(&mut self, homework: &Homework, earlier: &HandIn) -> bool {
+        let mut has_kept = false;
+        for ((item, run), old) in homework.challenges.iter().zip(&mut self.runs).zip(&earlier.runs) {
+            if run != old && item.check(old).is_ok() && item.check(run).is_err() {
+                run.clone_from(old);
+                has_kept = true;
+            }
+        }
+        has_kept
     }
 
     /// Returns how many questions of a task have an answer, and how many questions the task has.

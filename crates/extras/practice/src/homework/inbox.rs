@@ -4,8 +4,9 @@
 
 use super::archive::{Archive, Contents, FILE_MAX, MB, is_archive};
 use super::hand_in::{HandIn, Refusal};
-use super::printable;
+use super::{mail, printable};
 use netsplit_catalogue::file::text::decode;
+use serde::{Deserialize, Serialize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use twox_hash::XxHash64;
 
@@ -21,6 +22,7 @@ const USELESS_ITEMS_MAX: usize = 10;
 const NAME_MAX: usize = 200;
 
 /// Something that the inbox has found.
+#[derive(Clone, Serialize, Deserialize)]
 pub struct Item {
     /// The name of the file.
     pub source: String,
@@ -33,7 +35,7 @@ pub struct Item {
 pub struct Inbox {
     waiting: VecDeque<Waiting>,
     /// The name and the hash of each file, so that a file that is added twice is listed once.
-    added: BTreeSet<(String, u64)>,
+    pub added: BTreeSet<(String, u64)>,
     /// How often each name has been used.
     names: BTreeMap<String, usize>,
 }
@@ -115,7 +117,8 @@ impl Inbox {
         }
     }
 
-    fn unique(&mut self, mut name: String) -> String {
+    /// Returns a name that no earlier item has.
+    pub fn unique(&mut self, mut name: String) -> String {
         while let Some(count) = self.names.get_mut(&name) {
             *count += 1;
             name = format!("{name} [{count}]");
@@ -173,29 +176,12 @@ fn codes(bytes: &[u8], most: usize) -> Result<Vec<Result<String, Refusal>>, Refu
     if bytes.starts_with(b"PK\x03\x04") {
         return Err(Refusal::NoHandIn);
     }
-    // Codes are ASCII and have a checksum, so those in an email in some old encoding are safe to mark.
-    let (text, nothing_found) = match decode(bytes) {
-        Ok(text) => (text, Refusal::NoHandIn),
-        Err(why) => (why.readable, Refusal::NotText),
-    };
-    // A link on a web page appears twice, as its target and as its text.
-    match HandIn::codes_in(&text).take(2 * most + 1).count() {
-        0 => return Err(nothing_found),
-        count if count > 2 * most => return Err(Refusal::TooMany(most)),
-        _ => {}
+    match decode(bytes) {
+        Ok(text) => mail::codes_in(&text, most),
+        // Codes are ASCII and have a checksum, so those in an email in some old encoding are safe to mark.
+        Err(why) => match mail::codes_in(&why.readable, most) {
+            Err(Refusal::NoHandIn) => Err(Refusal::NotText),
+            found => found,
+        },
     }
-
-    let mut codes = Vec::new();
-    for (line, number) in text.lines().zip(1..).filter(|(line, _)| line.contains(['=', '%'])) {
-        let mut seen = BTreeSet::new();
-        codes
-            .extend(HandIn::codes_in(line).filter(|code| seen.insert(*code)).map(|code| Ok(code.to_owned())));
-        if seen.is_empty() && (line.contains("#/homework?") || line.contains("hand-in%")) {
-            codes.push(Err(Refusal::NoAnswers(number)));
-        }
-        if codes.len() > most {
-            return Err(Refusal::TooMany(most));
-        }
-    }
-    Ok(codes)
 }

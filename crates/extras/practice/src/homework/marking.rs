@@ -4,10 +4,12 @@ use super::Homework;
 use super::gradebook::{Status, settle};
 use super::hand_in::{HandIn, Refusal};
 use super::inbox::{Inbox, Item};
+use super::journal::{Entry, Journal};
 use super::marks::Marks;
 use super::student::StudentId;
 use super::variant::Variant;
 use netsplit_text::t;
+use std::collections::VecDeque;
 
 /// The marking of one homework. Add files, then call [`Marking::step`] until it returns `false`.
 pub struct Marking {
@@ -16,6 +18,10 @@ pub struct Marking {
     in_progress: Option<InProgress>,
     pub(super) marked: Vec<Marked>,
     refused: Vec<Refused>,
+    /// What has been marked and chosen so far.
+    pub(super) journal: Vec<Entry>,
+    /// The entries of a saved journal that have yet to be repeated.
+    resumed: VecDeque<Entry>,
 }
 
 /// A hand-in whose exercises are still being generated.
@@ -72,7 +78,24 @@ impl Marking {
             in_progress: None,
             marked: Vec::new(),
             refused: Vec::new(),
+            journal: Vec::new(),
+            resumed: VecDeque::new(),
         }
+    }
+
+    /// Continues from the text that [`Marking::saved`] has returned. Its hand-ins are marked again, so the points
+    /// are those of `homework`.
+    pub fn resume(homework: Homework, saved: &str) -> Self {
+        let Journal { entries, files } = serde_json::from_str(saved).unwrap_or_default();
+        let mut marking = Marking { resumed: entries.into(), ..Marking::new(homework) };
+        marking.inbox.added = files;
+        marking
+    }
+
+    /// Returns the hand-ins and the teacher's choices as text, unless some files are still waiting.
+    pub fn saved(&self) -> Option<String> {
+        let journal = || Journal { entries: self.journal.clone(), files: self.inbox.added.clone() };
+        (self.waiting() == 0).then(|| serde_json::to_string(&journal()).expect("a journal is plain data"))
     }
 
     pub fn homework(&self) -> &Homework {
@@ -91,7 +114,7 @@ impl Marking {
 
     /// Returns the number of files and hand-ins that are still waiting.
     pub fn waiting(&self) -> usize {
-        self.inbox.len() + usize::from(self.in_progress.is_some())
+        self.resumed.len() + self.inbox.len() + usize::from(self.in_progress.is_some())
     }
 
     /// Adds a file: either a zip archive, or any text with hand-in links in it.
@@ -124,15 +147,28 @@ impl Marking {
             }
             return true;
         }
-        if self.inbox.is_empty() {
-            return false;
-        }
-        match self.inbox.take() {
-            Some(Item { source, code: Ok(code) }) => self.begin(source, &code),
-            Some(Item { source, code: Err(why) }) => self.refuse(source, None, why),
-            None => {}
+        match self.resumed.pop_front() {
+            Some(Entry::Found(item)) => {
+                let source = self.inbox.unique(item.source);
+                self.receive(Item { source, ..item });
+            }
+            Some(Entry::Chosen(source)) => _ = self.choose(&source),
+            None if self.inbox.is_empty() => return false,
+            None => {
+                if let Some(item) = self.inbox.take() {
+                    self.receive(item);
+                }
+            }
         }
         true
+    }
+
+    fn receive(&mut self, item: Item) {
+        self.journal.push(Entry::Found(item.clone()));
+        match item.code {
+            Ok(code) => self.begin(item.source, &code),
+            Err(why) => self.refuse(item.source, None, why),
+        }
     }
 
     fn begin(&mut self, source: String, code: &str) {

@@ -11,6 +11,8 @@ pub mod csv;
 mod gradebook;
 mod hand_in;
 mod inbox;
+mod journal;
+mod mail;
 mod marking;
 mod marks;
 mod mistakes;

@@ -127,7 +127,8 @@ fn only_the_empty_folders_of_an_archive_are_listed() {
 fn a_link_without_answers_in_a_list_is_reported_with_its_line() {
     let it = homework(ELECTIONS);
     let real = String::from_utf8(case("real.txt").1).unwrap();
-    let list = format!("Ann {}\nBob {}\nCy {}", real.trim(), it.address(), real.replace('=', "%3D"));
+    let list =
+        format!("Ann {}\nBob {}\nCy {}", real.trim(), it.address(), &real[..real.find("-in=").unwrap()]);
     let marking = mark(&it, [("list".to_owned(), list.into_bytes())]);
     let reasons: Vec<_> = marking.refused().iter().map(|it| it.why.clone()).collect();
     assert_eq!(reasons, [Refusal::NoAnswers(2), Refusal::NoAnswers(3)]);
@@ -147,4 +148,17 @@ fn stopping_lists_what_was_waiting_and_it_can_be_added_again() {
     marking.add("a.txt", Ok(real));
     while marking.step() {}
     assert!(marking.left_out().is_empty());
+}
+
+#[test]
+fn a_resumed_marking_has_the_same_marks_choices_and_refusals() {
+    let mut marking = mark_cases(&["one-answer.txt", "real.txt", "course.md"]);
+    marking.choose("real.txt").unwrap();
+    let mut resumed = Marking::resume(marking.homework().clone(), &marking.saved().unwrap());
+    assert_eq!(resumed.saved(), None, "a partial record must not replace the whole one");
+    resumed.add("real.txt", Ok(case("real.txt").1));
+    while resumed.step() {}
+    assert_eq!(csv::gradebook(&resumed), "id,points\r\n\"00123\",6\r\n");
+    assert_eq!(csv::spreadsheet(&resumed), csv::spreadsheet(&marking));
+    assert_eq!(resumed.saved(), marking.saved());
 }

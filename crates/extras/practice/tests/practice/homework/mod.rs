@@ -5,6 +5,7 @@ mod bombs;
 mod class;
 mod files;
 mod gradebook;
+mod mail;
 mod marking;
 mod runs;
 

@@ -115,3 +115,13 @@ fn an_endless_run_is_cut_off() {
     let endless = forged("raft/two-leaders", |run| run.inputs[0].when = When::after_all_events_at(u64::MAX));
     assert_eq!(endless, Err(RunError::TooLong));
 }
+
+#[test]
+fn an_older_hand_in_does_not_replace_a_solved_run() {
+    let it = super::homework("challenges=raft/same-term");
+    let [mut unsolved, mut solved] =
+        [false, true].map(|is_right| super::class::hand_in(&it, "ann", |_, _| is_right));
+    assert!(!solved.keep_solved_runs(&it, &unsolved));
+    assert!(unsolved.keep_solved_runs(&it, &solved));
+    assert_eq!(unsolved, solved);
+}
