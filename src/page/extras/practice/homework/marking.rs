@@ -4,7 +4,7 @@ use super::report;
 use crate::page::extras::practice::exercises::answers_warning;
 use crate::page::header::page_header;
 use crate::page::widgets::error_text::error_text_view;
-use crate::platform;
+use crate::platform::{self, records};
 use gloo_timers::callback::Timeout;
 use js_sys::Uint8Array;
 use netsplit_practice::homework::{ARCHIVE_MAX, Homework, Marking, Refusal, csv};
@@ -29,6 +29,7 @@ pub enum Event {
     Continue,
     Stop,
     Choose(String),
+    Clear,
     Download(&'static str, fn(&Marking) -> String),
 }
 
@@ -40,6 +41,13 @@ pub struct MarkingPage {
     reading: Option<File>,
     pasted: NodeRef,
     next_slice: Option<Timeout>,
+    /// Makes the browser ask before a reload, while some marks aren't in session storage.
+    unload_warning: Option<platform::Listener>,
+}
+
+/// Marks are personal data, so they go into session storage, which ends with the tab.
+fn storage_key(homework: &Homework) -> String {
+    format!("netsplit.marking {} {}", homework.identity(), homework.is_worksheet)
 }
 
 impl Component for MarkingPage {
@@ -48,13 +56,17 @@ impl Component for MarkingPage {
 
     fn create(ctx: &Context<Self>) -> Self {
         platform::set_title(&format!("{} · Netsplit", t!("Mark homework")));
-        let marking = Marking::new(ctx.props().homework.clone());
+        let homework = ctx.props().homework.clone();
+        let saved = platform::kept(&storage_key(&homework)).unwrap_or_default();
+        let marking = Marking::resume(homework, &saved);
+        ctx.link().send_message(Event::Continue);
         MarkingPage {
             marking,
             unread: VecDeque::new(),
             reading: None,
             pasted: NodeRef::default(),
             next_slice: None,
+            unload_warning: None,
         }
     }
 
@@ -83,6 +95,11 @@ impl Component for MarkingPage {
                 }
             }
             Event::Choose(source) => _ = self.marking.choose(&source),
+            Event::Clear => {
+                if platform::confirm(t!("Remove these hand-ins and their marks from this tab?")) {
+                    self.marking = Marking::new(self.marking.homework().clone());
+                }
+            }
             Event::Download(contents, write) => {
                 let name = self.marking.homework().file_name(contents, "csv");
                 // If the browser blocks the download, it shows its own message.
@@ -90,6 +107,7 @@ impl Component for MarkingPage {
             }
         }
         self.mark_slice(ctx);
+        self.save();
         true
     }
 
@@ -143,6 +161,20 @@ impl MarkingPage {
         self.marking.waiting() + self.unread.len() + usize::from(self.reading.is_some())
     }
 
+    fn save(&mut self) {
+        let key = storage_key(self.marking.homework());
+        let is_saved = self.marking.saved().filter(|_| self.waiting() == 0).is_some_and(|text| {
+            let text = (self.done() > 0).then_some(text);
+            platform::keep(&key, text.as_deref());
+            platform::kept(&key) == text
+        });
+        self.unload_warning = (!is_saved).then(records::ask_before_unloading);
+    }
+
+    fn done(&self) -> usize {
+        self.marking.marked().len() + self.marking.refused().len()
+    }
+
     /// Marks for one slice of time, and arranges for the work to continue.
     fn mark_slice(&mut self, ctx: &Context<Self>) {
         let deadline = platform::now() + SLICE_MS;
@@ -162,7 +194,7 @@ impl MarkingPage {
     fn status_view(&self, ctx: &Context<Self>) -> Html {
         let marked = self.marking.marked().len();
         let waiting = self.waiting();
-        let done = marked + self.marking.refused().len();
+        let done = self.done();
         let download = |label: &'static str, contents, write| {
             html! { <button type="button" class="btn" onclick={ctx.link().callback(move |_| Event::Download(contents, write))}>{ label }</button> }
         };
@@ -177,6 +209,10 @@ impl MarkingPage {
                 } else if marked > 0 {
                     { download(t!("Download CSV for a spreadsheet"), "marks", csv::spreadsheet) }
                     { download(t!("Download CSV for a gradebook"), "gradebook", csv::gradebook) }
+                }
+                if waiting == 0 && done > 0 {
+                    <button type="button" class="btn" onclick={ctx.link().callback(|_| Event::Clear)}>{ t!("Clear the marks") }</button>
+                    <span class="hint">{ t!("The marks stay until you close this tab.") }</span>
                 }
             </p>
         }

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 const MISTAKES_SHOWN: usize = 5;
 
-/// Renders the results. Links open in a new tab, because leaving the page would discard the marks.
+/// Renders the results. Links open in a new tab, because coming back would mark every hand-in again.
 pub fn view(marking: &Marking, on_choose: &Callback<String>) -> Html {
     let homework = marking.homework();
     let mistakes = marking.common_mistakes();
