@@ -35,12 +35,17 @@ pub fn follow_bookmark() -> Option<String> {
 /// page's latest address.
 pub fn bookmark_on_leaving(plain: String, address: impl Fn() -> Option<String> + 'static) -> [Listener; 2] {
     let names = [Some(plain), claim_history_entry()];
-    let save = Rc::new(move || {
+    on_leaving(move || {
         let Some(address) = address().or_else(|| SHOWN.with_borrow(Clone::clone)) else { return };
         for name in names.iter().flatten() {
             keep(&storage_key(name), Some(&address));
         }
-    });
+    })
+}
+
+/// Calls `save` when the reader leaves or reloads the current page, before the next page opens.
+pub fn on_leaving(save: impl Fn() + 'static) -> [Listener; 2] {
+    let save = Rc::new(save);
     // `popstate` comes before `hashchange`, which opens the next page.
     ["popstate", "pagehide"].map(|event| {
         let save = save.clone();
@@ -48,12 +53,17 @@ pub fn bookmark_on_leaving(plain: String, address: impl Fn() -> Option<String> +
     })
 }
 
+/// Returns the name of the current history entry. A new entry has none until its page has loaded.
+pub fn history_entry() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string()
+}
+
 /// Returns the name of the page's history entry, or `None` if the reader has already moved on.
 fn claim_history_entry() -> Option<String> {
     if SHOWN.with_borrow(|shown| *shown != Some(hash())) {
         return None;
     }
-    let name = window().history().ok()?.state().ok()?.as_string()?;
+    let name = history_entry()?;
     // An earlier bookmark is out of date from now on, and must not be followed after a crash.
     keep(&storage_key(&name), None);
     Some(name)

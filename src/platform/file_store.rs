@@ -10,7 +10,7 @@ use wasm_bindgen_futures::JsFuture;
 /// `static/scripts/sw.js` deletes old caches only if their names start with `netsplit` and a space.
 const CACHE: &str = "netsplit.files";
 
-async fn call(object: &JsValue, method: &str, arguments: &[JsValue]) -> Option<JsValue> {
+pub(super) async fn call(object: &JsValue, method: &str, arguments: &[JsValue]) -> Option<JsValue> {
     let method: Function = Reflect::get(object, &method.into()).ok()?.dyn_into().ok()?;
     let promise = Reflect::apply(&method, object, &arguments.iter().collect()).ok()?;
     JsFuture::from(Promise::from(promise)).await.ok()

@@ -11,6 +11,7 @@ mod frames;
 mod observe;
 mod panic;
 mod parent;
+pub mod persistence;
 mod picture;
 pub mod records;
 mod resources;
@@ -21,7 +22,7 @@ mod translators;
 mod work;
 mod workers;
 
-pub use bookmarks::{bookmark_on_leaving, follow_bookmark, resuming_address};
+pub use bookmarks::{bookmark_on_leaving, follow_bookmark, history_entry, on_leaving, resuming_address};
 pub use channel::{Channel, open_window, unique_word};
 pub use fetch::{fetch_bytes, fetch_long_text, fetch_text};
 pub use files::{read_bytes, read_text};
@@ -302,6 +303,14 @@ pub fn keep(key: &str, value: Option<&str>) {
             Some(value) => storage.set_item(key, value),
             None => storage.remove_item(key),
         };
+    }
+}
+
+/// Removes every value whose key starts with `prefix` from session storage.
+pub fn forget_kept(prefix: &str) {
+    let Ok(Some(storage)) = window().session_storage() else { return };
+    for key in records::keys_in(&storage).iter().filter(|key| key.starts_with(prefix)) {
+        keep(key, None);
     }
 }
 

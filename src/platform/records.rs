@@ -1,7 +1,7 @@
 //! Local storage for work that must not get lost unnoticed. A record that the browser refuses stays in memory, and
 //! the browser then asks before it closes or reloads the page.
 
-use super::{Listener, listen, stored, window};
+use super::{Listener, listen, persistence, stored, window};
 use std::cell::RefCell;
 use web_sys::Storage;
 
@@ -30,10 +30,14 @@ pub fn ask_before_unloading() -> Listener {
     listen("beforeunload", web_sys::Event::prevent_default)
 }
 
+pub(super) fn keys_in(storage: &Storage) -> Vec<String> {
+    (0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?).collect()
+}
+
 pub fn keys(prefix: &str) -> Vec<String> {
     let mut keys: Vec<_> = REFUSED.with_borrow(|all| all.iter().map(|record| record.key.clone()).collect());
     if let Some(storage) = storage() {
-        keys.extend((0..storage.length().unwrap_or(0)).filter_map(|index| storage.key(index).ok()?));
+        keys.extend(keys_in(&storage));
     }
     keys.retain(|key| key.starts_with(prefix));
     keys.sort();
@@ -47,6 +51,7 @@ pub fn read(key: &str) -> Option<String> {
 }
 
 pub fn write(key: &str, value: String) {
+    persistence::request();
     REFUSED.with_borrow_mut(|all| {
         all.retain(|record| record.key != key);
         all.push(Refused { key: key.to_owned(), value, _warning: ask_before_unloading() });
