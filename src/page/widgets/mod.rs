@@ -8,6 +8,7 @@ pub mod lazy_view;
 pub mod markup;
 pub mod memo;
 pub mod menu;
+pub mod own_copy;
 pub mod prose;
 pub mod setting_controls;
 pub mod theme;
