@@ -4,7 +4,7 @@ use super::{N1, cut, opened, play, player, setup};
 use netsplit_catalogue::link::{decode, encode};
 use netsplit_catalogue::{labs, resolve, route};
 use netsplit_engine::controls::Playback;
-use netsplit_engine::player::{Player, queries};
+use netsplit_engine::player::{Player, queries, restore_branches, save_branches};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::LinkError;
 use netsplit_sim::*;
@@ -166,4 +166,28 @@ fn a_rewound_link_keeps_its_later_work_when_it_is_opened_and_after_an_undo() {
     player.act(&Input::Crash(NodeId(0))).expect("the node exists");
     player.undo();
     assert_eq!(queries::to_scenario(&player.timeline).inputs.len(), link.inputs.len());
+}
+
+#[test]
+fn saved_branches_come_back_around_the_run_of_a_link() {
+    let mut left = super::player(42);
+    left.seek_time(1_600 * MS);
+    for (ms, node) in [(600, super::N2), (300, super::N1)] {
+        left.seek_time(ms * MS);
+        left.act(&Input::Crash(node)).unwrap();
+        left.seek_time(1_200 * MS);
+    }
+    left.switch_branch(1);
+    let (mut back, _) = Player::from_scenario(left.lab(), &queries::to_scenario(&left.timeline)).unwrap();
+    assert_eq!(restore_branches(&mut back.timeline, "damaged"), None);
+    restore_branches(&mut back.timeline, &save_branches(&left.timeline).unwrap()).unwrap();
+    assert_eq!(back.timeline.branches.current_index(), 1);
+    for index in [0, 2, 1] {
+        let [left, back] = [&mut left, &mut back].map(|player| {
+            player.switch_branch(index);
+            let branch = player.current_branch();
+            (branch.name.clone(), branch.parent, player.current_instant(), player.world().digest())
+        });
+        assert_eq!(back, left);
+    }
 }

@@ -65,6 +65,13 @@ impl Branches {
         self.all.len() - 1
     }
 
+    /// Adds `others` before and after the only branch, which gets the index `place`.
+    pub(super) fn surround(&mut self, mut others: Vec<Branch>, place: usize) {
+        others.insert(place, self.all.remove(0));
+        self.all = others;
+        self.current = place;
+    }
+
     pub(super) fn truncate(&mut self, count: usize) {
         self.all.truncate(count);
     }

@@ -13,6 +13,7 @@ mod memory;
 mod playhead;
 mod replay;
 mod retention;
+pub(super) mod saved;
 mod setup;
 mod snapshots;
 mod status_log;
