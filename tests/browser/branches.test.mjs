@@ -36,6 +36,20 @@ pageTest("an action in the past creates a new branch and keeps the old one", { r
   assert.deepEqual(await seek(page, 1_600), second);
 });
 
+pageTest("Back from a result of Find returns to all branches", { route: "#/raft?seed=42", still: true, fresh: true }, async ({ page }) => {
+  const first = await seek(page, 1_600);
+  await killInThePast(page, "n2", 600);
+  await page.getByRole("searchbox", { name: "Find" }).fill("what is a load balancer");
+  await page.locator('[role=option][data-href^="chapters/"]').first().click();
+  await page.waitForURL(/chapters/);
+  await page.goBack();
+  await status(page, "n2", "crashed");
+  await branches(page).waitFor();
+  assert.deepEqual(await names(page), ["Seed 42", "n2 killed at 0.6 s"]);
+  await choose(page, 0);
+  assert.deepEqual(await seek(page, 1_600), first);
+});
+
 pageTest("undo removes the new branch", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
   await seek(page, 1_600);
   const then = await seek(page, 600);

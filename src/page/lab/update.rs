@@ -7,6 +7,7 @@ use crate::page::lab::lab_panels::{self, LAB_PANELS};
 use crate::page::run::{keys, solved_challenges};
 use crate::platform;
 use netsplit_catalogue::lazy::LoadError;
+use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_catalogue::{labs, languages};
 use netsplit_engine::controls::{AdvanceOutcome, ComparisonTarget, Dialog, LessonAction, Msg, Notice};
 use netsplit_engine::player::{Side, queries};
@@ -154,6 +155,10 @@ impl LabPage {
         if self.playback.is_outline && self.active_lesson.is_none() {
             address.push(if address.contains('?') { '&' } else { '?' });
             address += super::OUTLINE;
+        }
+        // A reload must still know the way back.
+        if let Some(visit) = ExerciseVisit::of(&self.first_address) {
+            address = visit.added_to(&address);
         }
         platform::set_address(&address);
     }

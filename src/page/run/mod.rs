@@ -20,5 +20,6 @@ pub mod stage;
 pub mod status_line;
 pub mod survival;
 mod timeline;
+pub mod visited_run;
 pub mod warnings;
 pub mod why;

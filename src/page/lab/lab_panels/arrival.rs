@@ -6,11 +6,12 @@ use super::{LoadedLabPanels, preferred_tab};
 use crate::page::example;
 use crate::page::header::topic_bar::TopicPage;
 use crate::page::lesson::ActiveLesson;
+use crate::page::run::visited_run;
 use crate::platform;
 use netsplit_catalogue::incidents;
 use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_engine::controls::{Msg, Playback, Tab};
-use netsplit_engine::player::{Player, Side, SpeedMode, queries};
+use netsplit_engine::player::{Player, Side, SpeedMode, queries, restore_branches, save_branches};
 use netsplit_engine::scenario::query;
 use netsplit_lessons::tour::Position;
 use std::rc::Rc;
@@ -87,6 +88,11 @@ impl LoadedLabPanels {
     ) {
         let lab = playback.player().lab();
         let visit = ExerciseVisit::of(address);
+        if lesson.is_none() {
+            let run = playback.current_player(Side::Left).clone();
+            let visit = visit.clone();
+            self.leaving.extend(platform::on_leaving(move || leave_run(&run.get(), visit.as_ref())));
+        }
         let lessons = lesson.map(ActiveLesson::topic_lessons);
         let is_homework = visit.as_ref().is_some_and(|visit| visit.exercise.starts_with("#/homework"));
         if is_homework || lab.capabilities.is_editable || lessons.as_ref().is_some_and(Vec::is_empty) {
@@ -103,6 +109,28 @@ impl LoadedLabPanels {
             self.leaving.extend(platform::bookmark_on_leaving(page.address(lab.about.id), address));
         }
     }
+}
+
+/// Saves what the page's address lacks: the run for an exercise, and the other branches.
+fn leave_run(player: &Player, visit: Option<&ExerciseVisit>) {
+    let address = queries::address(&player.timeline);
+    if let Some(visit) = visit {
+        visited_run::leave(visit, &address);
+    }
+    platform::keep(&branches_key(&address), save_branches(&player.timeline).as_deref());
+}
+
+/// Gives the reader their branches back, if they have left this moment before.
+pub(super) fn resume_branches(address: &str, playback: &mut Playback) {
+    let key = branches_key(address);
+    let Some(saved) = platform::kept(&key) else { return };
+    platform::keep(&key, None);
+    restore_branches(&mut playback.player_mut().timeline, &saved);
+    playback.refresh_after_change();
+}
+
+fn branches_key(address: &str) -> String {
+    format!("netsplit.branches {}", address.split('?').next().unwrap_or_default())
 }
 
 /// Returns the link to the moment, together with what a shared link leaves out.

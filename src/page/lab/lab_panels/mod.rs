@@ -232,6 +232,7 @@ impl LabPanels for LoadedLabPanels {
     fn arrive(&mut self, address: &str, playback: &mut Playback, lesson: Option<&dyn ActiveLesson>) {
         self.join_topic(address, playback, lesson);
         if lesson.is_none() {
+            arrival::resume_branches(address, playback);
             self.choose_first_tab(address, &playback.player());
         }
         self.follow_query(address, playback);

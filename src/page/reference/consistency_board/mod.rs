@@ -258,7 +258,10 @@ impl BoardPage {
             self.check_timer = Some(Timeout::new(CHECK_DELAY_MS, move || link.send_message(Event::Judge)));
         }
         if self.drag.is_none() {
-            platform::set_address(&self.address());
+            let address = self.address();
+            platform::set_address(
+                &self.visit.as_ref().map_or(address.clone(), |visit| visit.added_to(&address)),
+            );
         }
     }
 
