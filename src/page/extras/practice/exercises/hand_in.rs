@@ -1,19 +1,13 @@
 //! The controls for handing in answers, shared by homework and worksheets.
 
 use super::copy_link::CopyLink;
+use super::student_data::{remember_id, remembered_id};
 use crate::platform;
 use netsplit_draw::class::class;
 use netsplit_practice::homework::{HandIn, Homework, IdError, StudentId};
 use netsplit_text::t;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-const STUDENT: &str = "netsplit.student";
-
-/// Returns the ID that was last entered in this browser.
-pub fn remembered_id() -> Option<StudentId> {
-    StudentId::parse(&platform::stored(STUDENT)?).ok()
-}
 
 #[derive(Properties, PartialEq)]
 pub struct IdProps {
@@ -33,7 +27,7 @@ pub fn IdForm(props: &IdProps) -> Html {
             event.prevent_default();
             error.set(id.clone().err());
             if let Ok(id) = &id {
-                platform::store(STUDENT, id.as_str());
+                remember_id(id);
                 on_id.emit(id.clone());
             }
         }
@@ -56,15 +50,19 @@ pub fn IdForm(props: &IdProps) -> Html {
 
 /// Renders the link and the file to hand in. `is_main` is false if they are only a spare copy.
 pub fn hand_in_view(homework: &Homework, hand_in: &HandIn, is_main: bool) -> Html {
-    let (name, text) = hand_in.file(homework, &platform::full_address(""));
-    // If the browser blocks the download, it shows its own message.
-    let download = move |_| _ = platform::save_text(&name, "text/plain", &text);
     html! {
         <>
             <CopyLink label={t!("The link with your answers")} address={homework.hand_in_address(hand_in)} />
             <p class="buttons">
-                <button type="button" class={class!("btn", is_main.then_some("primary"))} onclick={download}>{ t!("Download the file") }</button>
+                <button type="button" class={class!("btn", is_main.then_some("primary"))} onclick={download(homework, hand_in)}>{ t!("Download the file") }</button>
             </p>
         </>
     }
+}
+
+/// Returns the click handler that saves the file to hand in.
+pub fn download(homework: &Homework, hand_in: &HandIn) -> Callback<MouseEvent> {
+    let (name, text) = hand_in.file(homework, &platform::full_address(""));
+    // If the browser blocks the download, it shows its own message.
+    Callback::from(move |_| _ = platform::save_text(&name, "text/plain", &text))
 }

@@ -13,13 +13,14 @@ mod parts;
 mod prepare;
 mod run_field;
 mod storage;
+pub mod student_data;
 mod topic;
 mod worksheet;
 
 pub use answer_form::{Edit, controls_view, hint};
 pub use copy_link::CopyLink;
 pub use figures::{InteractiveFigure, PHONE, figures_with_draft};
-pub use hand_in::{IdForm, hand_in_view, remembered_id};
+pub use hand_in::{IdForm, download, hand_in_view};
 pub use lab_choice::lab_choice_view;
 pub use prepare::load_resources;
 pub use run_field::RunField;

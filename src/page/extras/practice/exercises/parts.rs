@@ -3,6 +3,7 @@
 
 use super::answer_form::{Edit, controls_view, hint};
 use super::as_example::OpenAsExample;
+use crate::page::run::visited_run;
 use netsplit_catalogue::route::ExerciseVisit;
 use netsplit_draw::class::class;
 use netsplit_practice::draw::part_letter;
@@ -94,7 +95,7 @@ fn verdict_view(state: &PartState, visit: &ExerciseVisit) -> Html {
     html! {
         <p class="said">
             if !state.is_revealed { <strong>{ word }</strong>{ " " }{ &verdict.explanation }{ " " } }
-            <a href={visit.added_to(&verdict.link)}>{ watch }</a>
+            <a href={visit.added_to(&verdict.link)} onclick={|_| visited_run::expect_none()}>{ watch }</a>
         </p>
     }
 }

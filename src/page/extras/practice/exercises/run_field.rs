@@ -2,21 +2,13 @@
 //! run's link is filled in.
 
 use super::answer_form::Edit;
+use crate::page::run::visited_run;
 use crate::platform;
-use gloo_timers::callback::Timeout;
 use netsplit_catalogue::route::{Evidence, ExerciseVisit};
 use netsplit_practice::Claim;
 use netsplit_text::t;
-use std::cell::RefCell;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-
-thread_local! {
-    /// The listener that waits for the reader to leave the lab. It has to outlive the exercise's page.
-    static WATCH: RefCell<Option<platform::Listener>> = const { RefCell::new(None) };
-    /// The link that opened the lab, and the lab's address when the reader left.
-    static BUILT: RefCell<Option<(String, String)>> = const { RefCell::new(None) };
-}
 
 #[derive(Properties, PartialEq)]
 pub struct Props {
@@ -32,27 +24,20 @@ pub fn RunField(Props { start, link, edit }: &Props) -> Html {
     let fill_in = {
         let edit = edit.clone();
         Callback::from(move |link: String| {
-            edit.emit(Edit::Type(0, link));
             edit.emit(Edit::Toggle(Claim::UNSAFE));
+            edit.emit(Edit::Type(0, link));
         })
     };
     let bring_back = fill_in.clone();
     use_effect_with(start.clone(), move |start| {
-        let start = start.clone();
-        // This page can be rendered before `watch_lab` has been told about the navigation.
-        let timeout = Timeout::new(0, move || {
-            if let Some((_, link)) = BUILT.with_borrow_mut(|built| built.take_if(|(from, _)| *from == start))
-            {
-                WATCH.take();
-                bring_back.emit(link);
-            }
-        });
-        move || drop(timeout)
+        if let Some(run) = visited_run::take(start) {
+            bring_back.emit(platform::full_address(&run));
+        }
     });
     let visit = ExerciseVisit { exercise: platform::hash(), evidence: Evidence::Stage };
     let open = |address: &str, label: &'static str| {
         let start = start.clone();
-        html! { <a class="btn" href={visit.added_to(address)} onclick={move |_| watch_lab(start.clone())}>{ label }</a> }
+        html! { <a class="btn" href={visit.added_to(address)} onclick={move |_| visited_run::expect(&start)}>{ label }</a> }
     };
     let built = Claim::from_link(link).ok().and_then(|claim| claim.link());
     let oninput =
@@ -70,16 +55,4 @@ pub fn RunField(Props { start, link, edit }: &Props) -> Html {
             <p class="hint">{ t!("When you come back from the lab, the link is filled in for you. You can also paste a link.") }</p>
         </div>
     }
-}
-
-/// Remembers the lab's address when the reader leaves the lab. A lab keeps its run in the address bar, so the
-/// lab's page needs no code for this.
-fn watch_lab(start: String) {
-    let listener = platform::listen("hashchange", move |event| {
-        let left = js_sys::Reflect::get(event, &"oldURL".into()).ok().and_then(|address| address.as_string());
-        if let Some(link) = left.and_then(|address| Claim::from_link(&address).ok()?.link()) {
-            BUILT.set(Some((start.clone(), platform::full_address(&link))));
-        }
-    });
-    WATCH.set(Some(listener));
 }

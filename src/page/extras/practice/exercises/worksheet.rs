@@ -2,6 +2,8 @@
 
 use super::hand_in::{IdForm, hand_in_view};
 use super::storage;
+use super::student_data::forget_button;
+use crate::platform;
 use netsplit_practice::homework::{HandIn, Homework, StudentId, Variant};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
@@ -32,7 +34,10 @@ pub fn WorksheetHandIn(Props { worksheet }: &Props) -> Html {
                         "{n} questions have no answer. Only the answers that you gave in this tab are included.") }</p>
                 }
             </div>
-            { for hand_in.as_ref().map(|hand_in| hand_in_view(worksheet, hand_in, false)) }
+            if let Some(hand_in) = &*hand_in {
+                { hand_in_view(worksheet, hand_in, false) }
+                <p class="buttons">{ forget_button(&hand_in.student, Callback::from(|()| platform::reload())) }</p>
+            }
         </section>
     }
 }

@@ -30,10 +30,19 @@ pub fn ChallengeTask(Props { item, run, on_run, on_next }: &Props) -> Html {
         }
         Some(Err(why)) => ("wrong", Some(why.to_string())),
     };
-    let on_run = on_run.clone();
-    let edit = move |edit| {
-        if let Edit::Type(_, link) = edit {
-            on_run.emit(link);
+    let has_kept_run = use_state(|| false);
+    let edit = {
+        let item = *item;
+        let is_solved = matches!(*verdict, Some(Ok(_)));
+        let has_kept_run = has_kept_run.setter();
+        let on_run = on_run.clone();
+        move |edit| {
+            let Edit::Type(_, link) = edit else { return };
+            let is_worse = is_solved && item.check(&link).is_err();
+            has_kept_run.set(is_worse);
+            if !is_worse {
+                on_run.emit(link);
+            }
         }
     };
     html! {
@@ -41,8 +50,15 @@ pub fn ChallengeTask(Props { item, run, on_run, on_next }: &Props) -> Html {
             <p>{ tr(item.challenge.caption) }</p>
             <p class="hint">{ t!("Reach the goal in the lab, then come back here. You can use as many actions and attempts as you like.") }</p>
             <RunField start={item.address()} link={run.clone()} {edit} />
-            <div role="status">{ for text.map(|text| html! { <p class="said">{ text }</p> }) }</div>
+            <div role="status">
+                if *has_kept_run { <p class="hint">{ kept_run_text() }</p> }
+                { for text.map(|text| html! { <p class="said">{ text }</p> }) }
+            </div>
             <p class="buttons"><button type="button" class="btn primary" onclick={on_next.reform(|_| ())}>{ t!("Continue") }</button></p>
         </section>
     }
+}
+
+pub fn kept_run_text() -> &'static str {
+    t!("Your latest run doesn't reach the goal, so your earlier run stays.")
 }

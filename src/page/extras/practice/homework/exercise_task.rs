@@ -1,11 +1,12 @@
 //! An exercise in a homework. The student answers the parts in any order, and gets no verdict.
 
+use super::challenge_task::kept_run_text;
 use crate::page::extras::practice::exercises::{
     Edit, InteractiveFigure, PHONE, controls_view, figures_with_draft, hint,
 };
 use crate::platform;
 use netsplit_practice::draw::part_letter;
-use netsplit_practice::{Address, Answer, Draft, Exercise, ExerciseFigure, Part, Task};
+use netsplit_practice::{Address, Answer, Claim, Draft, Exercise, ExerciseFigure, Form, Part, Task};
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
@@ -64,10 +65,14 @@ impl Component for ExerciseTask {
     }
 
     fn update(&mut self, ctx: &Context<Self>, event: Event) -> bool {
-        let form = &self.exercise.parts[self.current].form;
+        let part = &self.exercise.parts[self.current];
+        let form = &part.form;
         let draft = &mut self.drafts[self.current];
         self.complaint = None;
         match event {
+            Event::Edit(Edit::Type(_, link)) if is_worse_run(part, &link, &draft.typed.concat()) => {
+                self.complaint = Some(kept_run_text().to_owned());
+            }
             Event::Edit(edit) => {
                 self.to_focus = edit.apply(form, draft);
                 ctx.props().on_answer.emit((self.current, draft.finish(form).ok()));
@@ -113,6 +118,15 @@ impl Component for ExerciseTask {
             </div>
         }
     }
+}
+
+/// Returns whether a run that fails is about to replace one that succeeds.
+fn is_worse_run(part: &Part, new: &str, old: &str) -> bool {
+    let is_right = |link| {
+        let verdict = Claim::from_link(link).ok().and_then(|claim| part.mark(&claim.answer()));
+        verdict.is_some_and(|verdict| verdict.is_right)
+    };
+    matches!(part.form, Form::Run { .. }) && is_right(old) && !is_right(new)
 }
 
 /// Returns the key under which the tab remembers the current part, for when the student returns from a lab.

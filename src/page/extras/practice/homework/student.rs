@@ -1,9 +1,10 @@
 //! The page that the class's link opens. It asks for the student's ID and keeps their answers in the browser.
 
 use super::work::Work;
-use crate::page::extras::practice::exercises::{IdForm, remembered_id};
+use crate::page::extras::practice::exercises::IdForm;
+use crate::page::extras::practice::exercises::student_data::{answers_key, remember_id, remembered_id};
 use crate::page::header::page_header;
-use crate::platform;
+use crate::platform::{self, records};
 use netsplit_practice::homework::{HandIn, Homework, StudentId};
 use netsplit_text::{t, tn};
 use yew::prelude::*;
@@ -15,29 +16,34 @@ pub struct Props {
     pub linked: Option<HandIn>,
 }
 
-fn storage_key(homework: &Homework, student: &StudentId) -> String {
-    format!("netsplit.homework {} {} {student}", homework.identity(), homework.is_worksheet)
-}
-
 #[component]
 pub fn StudentPage(Props { homework, linked }: &Props) -> Html {
     use_effect_with(homework.heading().to_owned(), |title| {
         platform::set_title(&format!("{title} · Netsplit"));
     });
     let linked = use_state(|| linked.clone());
-    // A student who has already answered something goes straight back to their work.
+    // A student who has already started goes straight back to their work.
     let student = use_state(|| match &*linked {
         Some(hand_in) => Some(hand_in.student.clone()),
-        None => remembered_id().filter(|id| platform::stored(&storage_key(homework, id)).is_some()),
+        None => remembered_id().filter(|id| records::read(&answers_key(homework, id)).is_some()),
     });
-    let is_unsaved = use_state_eq(|| false);
+    let is_unsaved = use_state_eq(|| records::problem().is_some());
     // When another tab saves answers, this tab shows them, because its next edit would otherwise erase them.
     let revision = use_state_eq(String::new);
-    let watched = student.as_ref().map(|id| storage_key(homework, id));
+    let watched = student.as_ref().map(|id| answers_key(homework, id));
+    let set_student = student.setter();
     let set_revision = revision.setter();
     use_effect_with(watched, move |key| {
         let listener = key.clone().map(|key| {
-            platform::listen("storage", move |_| set_revision.set(platform::stored(&key).unwrap_or_default()))
+            platform::listen("storage", move |event| {
+                let changed = js_sys::Reflect::get(event, &"key".into()).ok().and_then(|key| key.as_string());
+                match records::read(&key) {
+                    _ if changed.as_ref() != Some(&key) => {}
+                    Some(answers) => set_revision.set(answers),
+                    // The student has cleared their homework in the other tab.
+                    None => set_student.set(None),
+                }
+            })
         });
         move || drop(listener)
     });
@@ -50,10 +56,20 @@ pub fn StudentPage(Props { homework, linked }: &Props) -> Html {
         }
     };
     let body = match &*student {
-        None => start_view(homework, Callback::from(move |id| student.set(Some(id)))),
+        None => {
+            let started = homework.clone();
+            let on_id = Callback::from(move |id| {
+                let key = answers_key(&started, &id);
+                if records::read(&key).is_none() {
+                    platform::store(&key, "");
+                }
+                student.set(Some(id));
+            });
+            start_view(homework, on_id)
+        }
         Some(id) => {
-            let key = storage_key(homework, id);
-            let saved = (*linked).clone().or_else(|| HandIn::read(&platform::stored(&key)?).ok());
+            let key = answers_key(homework, id);
+            let saved = (*linked).clone().or_else(|| HandIn::read(&records::read(&key)?).ok());
             let notice = if *is_unsaved {
                 Some(t!(
                     "Your browser isn't saving your answers. Before you leave, copy the link under “Hand in”."
@@ -63,11 +79,20 @@ pub fn StudentPage(Props { homework, linked }: &Props) -> Html {
             };
             let on_change = {
                 let leave_link = leave_link.clone();
-                move |hand_in: HandIn| {
-                    let text = hand_in.encode();
-                    platform::store(&key, &text);
-                    is_unsaved.set(platform::stored(&key) != Some(text));
+                let homework = homework.clone();
+                let revision = revision.setter();
+                move |mut hand_in: HandIn| {
+                    // The answers might come from an older link.
+                    let earlier = records::read(&key).and_then(|text| HandIn::read(&text).ok());
+                    let has_kept =
+                        earlier.is_some_and(|earlier| hand_in.keep_solved_runs(&homework, &earlier));
+                    records::write(&key, hand_in.encode());
+                    remember_id(&hand_in.student);
+                    is_unsaved.set(records::problem().is_some());
                     leave_link();
+                    if has_kept {
+                        revision.set(hand_in.encode());
+                    }
                 }
             };
             let forget = student.setter();

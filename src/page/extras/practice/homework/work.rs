@@ -3,8 +3,10 @@
 
 use super::challenge_task::ChallengeTask;
 use super::exercise_task::ExerciseTask;
-use crate::page::extras::practice::exercises::hand_in_view;
+use crate::page::extras::practice::exercises::student_data::forget_button;
+use crate::page::extras::practice::exercises::{download, hand_in_view};
 use crate::page::widgets::error_text::error_text_view;
+use crate::page::widgets::own_copy::StorageAdvice;
 use crate::platform;
 use netsplit_draw::class::class;
 use netsplit_practice::homework::{HandIn, Homework, Marks, Refusal, StudentId, Variant};
@@ -23,7 +25,7 @@ pub struct Props {
     /// A warning to show above the tasks.
     pub notice: Option<&'static str>,
     pub on_change: Callback<HandIn>,
-    /// Lets the student enter another ID.
+    /// Lets the student enter another ID. Only a page that keeps the answers in the browser has it.
     #[prop_or_default]
     pub on_other_id: Option<Callback<()>>,
     /// Hands in the answers and their score to a learning platform.
@@ -130,6 +132,7 @@ impl Component for Work {
                 } else {
                     { state.last_step_view(ctx) }
                 }
+                { for on_other_id.as_ref().map(|on_cleared| state.storage_view(on_cleared)) }
             </>
         }
     }
@@ -146,6 +149,22 @@ fn is_done(hand_in: &HandIn, task: usize) -> bool {
 }
 
 impl State {
+    fn storage_view(&self, on_cleared: &Callback<()>) -> Html {
+        let Variant { homework, student, .. } = &self.variant;
+        html! {
+            <div class="homework-storage">
+                <div>
+                    if !self.hand_in.is_blank() {
+                        <StorageAdvice>
+                            <button type="button" class="textlink" onclick={download(homework, &self.hand_in)}>{ t!("Save my answers") }</button>
+                        </StorageAdvice>
+                    }
+                </div>
+                { forget_button(student, on_cleared.clone()) }
+            </div>
+        }
+    }
+
     fn steps_view(&self, ctx: &Context<Work>) -> Html {
         let tasks = self.variant.homework.task_count();
         let chip = |step: usize| {
