@@ -1,6 +1,6 @@
 //! A course as students see it: its weeks, with what they have done so far.
 
-use super::editor::Editor;
+use super::editor::{Editor, blank, own_seed};
 use super::progress::{course_progress_view, is_done, set_ticked, tick_view, use_fresh_progress};
 use super::recent;
 use super::week_editor::activity_name;
@@ -49,10 +49,9 @@ pub fn CourseLoader(props: &LoaderProps) -> Html {
 async fn load(rest: &str) -> Result<(Rc<Course>, CourseAddress), String> {
     let address = CourseAddress::parse(rest)?;
     let read = |text: &str| Course::read(text).map_err(|why| why.to_string());
-    // With its own seed, a teacher's course has other numbers in its exercises than anybody else's.
-    let seed = platform::random_seed(9);
+    let seed = own_seed();
     let course = match &address.source {
-        Source::Blank => Course { seed, weeks: vec![Week::default()], ..Course::default() },
+        Source::Blank => blank(seed),
         Source::Shipped(shipped) if address.is_editor => Course { seed, ..shipped.course() },
         Source::Shipped(shipped) => shipped.course(),
         Source::Link(text) => read(text)?,

@@ -56,9 +56,11 @@ impl Component for Editor {
     }
 
     fn update(&mut self, _: &Context<Self>, msg: Msg) -> bool {
+        let before = self.course.clone();
         let course = &mut self.course;
         let undo = self.undo.take();
         self.notice = None;
+        let is_other_course = matches!(msg, Msg::Opened(Ok(_)));
         match msg {
             Msg::Title(title) => course.title = title,
             Msg::About(about) => course.about = about,
@@ -71,13 +73,18 @@ impl Component for Editor {
                 course.weeks.remove(index);
             }
             Msg::Undo => *course = undo.unwrap_or_else(|| course.clone()),
-            Msg::Opened(Ok(opened)) => self.undo = Some(std::mem::replace(course, opened)),
+            Msg::Opened(Ok(opened)) => {
+                let replaced = std::mem::replace(course, opened);
+                if replaced != blank(replaced.seed) {
+                    recent::remember_edited(&replaced, &replaced);
+                }
+                self.undo = Some(replaced);
+            }
             Msg::Opened(Err(why)) => self.notice = Some(Err(why)),
             Msg::Copied => self.notice = Some(Ok(t!("The link is copied."))),
         }
-        let address = self.course.editor_address();
-        platform::set_address(&address);
-        recent::remember_edited(&self.course, &address);
+        platform::set_address(&self.course.editor_address());
+        recent::remember_edited(&self.course, if is_other_course { &self.course } else { &before });
         true
     }
 
@@ -98,9 +105,11 @@ impl Component for Editor {
         let typed =
             |msg: fn(String) -> Msg| link.callback(move |event: InputEvent| msg(input_of(&event).value()));
         let templates = SHIPPED.iter().map(|shipped| {
-            let template = Course { seed: course.seed, ..shipped.course() };
+            let template = shipped.course();
             let title = template.title.clone();
-            html! { <button type="button" class="btn" onclick={link.callback(move |_| Msg::Opened(Ok(template.clone())))}>{ title }</button> }
+            let onclick =
+                link.callback(move |_| Msg::Opened(Ok(Course { seed: own_seed(), ..template.clone() })));
+            html! { <button type="button" class="btn" {onclick}>{ title }</button> }
         });
         html! {
             <div class="catalogue courses course-editor">
@@ -162,6 +171,15 @@ impl Editor {
             </p>
         }
     }
+}
+
+/// With its own seed, a teacher's course has other numbers in its exercises than anybody else's.
+pub fn own_seed() -> u64 {
+    platform::random_seed(9)
+}
+
+pub fn blank(seed: u64) -> Course {
+    Course { seed, weeks: vec![Week::default()], ..Course::default() }
 }
 
 fn input_of(event: &Event) -> HtmlInputElement {

@@ -1,7 +1,7 @@
 //! The `#/courses` page, which offers the built-in courses and everything that they are made of.
 
 use super::progress::{course_progress_view, use_fresh_progress};
-use super::recent::recent_courses_view;
+use super::recent::RecentCourses;
 use crate::page::header::page_header;
 use crate::platform;
 use netsplit_catalogue::{labs, lessons};
@@ -53,7 +53,7 @@ pub fn Overview() -> Html {
             <main>
                 <h1>{ t!("Courses") }</h1>
                 <p class="lede">{ t!("Follow a course week by week. You don't need an account, because your progress stays in this browser.") }</p>
-                { recent_courses_view() }
+                <RecentCourses />
                 <ul class="course-cards">{ for SHIPPED.iter().map(card_view) }</ul>
                 <h2>{ t!("Or pick what you need") }</h2>
                 { links_view(library) }

@@ -1,8 +1,9 @@
 //! The course that the reader last opened from a link, and the ones that they have edited. They exist only as
 //! links, which are easy to lose.
 
+use crate::page::widgets::own_copy::{StorageAdvice, save_button};
 use crate::platform::{self, records};
-use netsplit_practice::course::Course;
+use netsplit_practice::course::{Course, CourseAddress, Source};
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -15,13 +16,18 @@ pub fn remember_opened(address: &str, title: &str) {
     platform::store(OPENED, &format!("{address} {title}"));
 }
 
-/// Replaces the earlier version of a course, which is recognised by its seed.
-pub fn remember_edited(course: &Course, address: &str) {
-    let seed = format!("\t{}", course.seed);
-    let stored = records::read(EDITED).unwrap_or_default();
-    let others = stored.lines().filter(|line| !line.ends_with(&seed));
-    let own = format!("{address} {}{seed}", course.title.trim());
-    records::write(EDITED, [own.as_str()].into_iter().chain(others).collect::<Vec<_>>().join("\n"));
+/// Lists a course in place of the version that it was edited from. Every other course stays, even one with the same
+/// seed: it might come from another file or another tab.
+pub fn remember_edited(course: &Course, earlier: &Course) {
+    let address = course.editor_address();
+    let own = format!("{address} {}\t{}", course.title.trim(), course.seed);
+    let others = edited_except(&[&address, &earlier.editor_address()]);
+    records::write(EDITED, [vec![own], others].concat().join("\n"));
+}
+
+fn edited_except(addresses: &[&str]) -> Vec<String> {
+    let is_other = |line: &&str| line.split(' ').next().is_some_and(|address| !addresses.contains(&address));
+    records::read(EDITED).unwrap_or_default().lines().filter(is_other).map(str::to_owned).collect()
 }
 
 /// Returns whether some version of this course was edited in this browser. The title must match too, because
@@ -29,7 +35,7 @@ pub fn remember_edited(course: &Course, address: &str) {
 pub fn was_edited(course: &Course) -> bool {
     let own = format!("{}\t{}", course.title, course.seed);
     let stored = records::read(EDITED).unwrap_or_default();
-    stored.lines().filter_map(|line| line.split_once(' ')).any(|(_, title_and_seed)| title_and_seed == own)
+    stored.lines().any(|line| line.split_whitespace().skip(1).eq(own.split_whitespace()))
 }
 
 /// Returns the address and the title of each stored course.
@@ -42,15 +48,43 @@ fn recall(key: &str) -> Vec<(String, String)> {
 }
 
 /// Renders links to the recent courses, if there are any.
-pub fn recent_courses_view() -> Html {
-    let opened = recall(OPENED);
+#[component]
+pub fn RecentCourses() -> Html {
+    let update = use_force_update();
     let edited = recall(EDITED);
     html! {
-        if !opened.is_empty() || !edited.is_empty() {
-            <p class="course-head">
-                for (href, title) in opened { <a class="btn primary" {href}>{ t!("Continue “{title}”", title) }</a> }
-                for (href, title) in edited { <a class="btn" {href}>{ t!("Edit “{title}” or mark its homework", title) }</a> }
-            </p>
+        <>
+            for (href, title) in recall(OPENED) {
+                <p class="course-head"><a class="btn primary" {href}>{ t!("Continue “{title}”", title) }</a></p>
+            }
+            if !edited.is_empty() {
+                <div class="own-courses">
+                    <ul>{ for edited.iter().map(|(address, title)| edited_view(address, title, &update)) }</ul>
+                    <StorageAdvice />
+                </div>
+            }
+        </>
+    }
+}
+
+fn edited_view(address: &str, title: &str, update: &UseForceUpdateHandle) -> Html {
+    let source = CourseAddress::parse(address.trim_start_matches("#/")).map(|address| address.source);
+    let delete = {
+        let address = address.to_owned();
+        let question = t!("Delete “{name}” from this browser? You can't undo this.", name = title);
+        let update = update.clone();
+        move |_| {
+            if platform::confirm(&question) {
+                records::write(EDITED, edited_except(&[&address]).join("\n"));
+                update.force_update();
+            }
         }
+    };
+    html! {
+        <li>
+            <a class="btn" href={address.to_owned()}>{ t!("Edit “{title}” or mark its homework", title) }</a>
+            if let Ok(Source::Link(text)) = source { { save_button(title, "md", "text/markdown", text) } }
+            <button type="button" class="btn ghost small" aria-label={t!("Delete “{name}”", name = title)} onclick={delete}>{ t!("Delete") }</button>
+        </li>
     }
 }
