@@ -1,14 +1,14 @@
 //! Stores the reader's code in the browser. Editing code from an example, a link or a file starts a new
 //! draft, so opening other code never overwrites earlier work.
 
-use crate::platform;
+use crate::platform::{self, records};
 use netsplit_catalogue::route::playground::code_parameter;
 use netsplit_playground::Program;
 
 /// The storage key for the list of draft numbers, most recently edited first.
 const INDEX: &str = "netsplit.playground";
-/// The session storage key for the number of the draft that is open in this tab. Used to reopen the draft
-/// after a reload.
+/// The session storage key for the number of the draft that is being opened. Followed by the name of a history
+/// entry, it is the key for that entry's draft, which *Back* and a reload return to.
 const OPEN: &str = "netsplit.playground.open";
 
 #[derive(Clone, PartialEq)]
@@ -33,18 +33,18 @@ fn key(number: u32) -> String {
 }
 
 fn numbers() -> Vec<u32> {
-    platform::stored(INDEX).unwrap_or_default().split(' ').filter_map(|number| number.parse().ok()).collect()
+    records::read(INDEX).unwrap_or_default().split(' ').filter_map(|number| number.parse().ok()).collect()
 }
 
 /// Moves a draft to the front of the index, or removes it if `is_kept` is false.
 fn reindex(number: u32, is_kept: bool) {
     let all =
         is_kept.then_some(number).into_iter().chain(numbers().into_iter().filter(|other| *other != number));
-    platform::store(INDEX, &all.map(|number| number.to_string()).collect::<Vec<_>>().join(" "));
+    records::write(INDEX, all.map(|number| number.to_string()).collect::<Vec<_>>().join(" "));
 }
 
 fn read(number: u32) -> Option<Draft> {
-    let stored = platform::stored(&key(number))?;
+    let stored = records::read(&key(number))?;
     let mut fields = stored.splitn(5, '\0').map(str::to_owned);
     let mut field = || fields.next();
     Some(Draft {
@@ -58,6 +58,19 @@ fn read(number: u32) -> Option<Draft> {
     })
 }
 
+fn entry_key() -> Option<String> {
+    platform::history_entry().map(|entry| format!("{OPEN} {entry}"))
+}
+
+fn kept_under(key: &str) -> Option<Draft> {
+    read(platform::kept(key)?.parse().ok()?)
+}
+
+/// Returns the draft that was edited at the current place in the browser's history.
+fn left_here() -> Option<Draft> {
+    kept_under(&entry_key()?)
+}
+
 /// Returns all drafts, most recently edited first.
 pub fn all() -> Vec<Draft> {
     numbers().into_iter().filter_map(read).collect()
@@ -65,18 +78,17 @@ pub fn all() -> Vec<Draft> {
 
 pub fn delete(number: u32) {
     reindex(number, false);
-    platform::store(&key(number), "");
+    // The empty record keeps the number from being used again, because a history entry might refer to it.
+    records::write(&key(number), String::new());
 }
 
 impl Draft {
-    /// Returns this tab's open draft if it matches `program`, or a new draft otherwise.
+    /// Returns the draft that the reader is coming back to or opening, or else a new draft of `program`.
     pub fn of(program: &Program) -> Self {
         let exercise = program.exercise.map_or("", |exercise| exercise.id).to_owned();
-        let open = platform::kept(OPEN).and_then(|number| read(number.parse().ok()?));
-        if let Some(draft) = open
-            && draft.running == program.source
-            && draft.exercise == exercise
-        {
+        let opened = || kept_under(OPEN).filter(|draft| draft.running == program.source);
+        if let Some(draft) = left_here().or_else(opened).filter(|draft| draft.exercise == exercise) {
+            draft.tie_to_history_entry();
             return draft;
         }
         Draft {
@@ -90,22 +102,29 @@ impl Draft {
         }
     }
 
+    fn tie_to_history_entry(&self) {
+        if let Some((key, number)) = entry_key().zip(self.number) {
+            platform::keep(&key, Some(&number.to_string()));
+        }
+    }
+
     /// Saves the draft. Returns `false` if the browser refuses to store it.
     pub fn save(&mut self) -> bool {
         // If another tab has changed this draft in the meantime, save under a new number to keep both
         // versions.
-        self.number.take_if(|number| platform::stored(&key(*number)) != self.stored);
-        let number =
-            *self.number.get_or_insert_with(|| numbers().into_iter().max().map_or(1, |last| last + 1));
+        self.number.take_if(|number| records::read(&key(*number)) != self.stored);
+        let unused =
+            || (1..u32::MAX).find(|number| records::read(&key(*number)).is_none()).unwrap_or_default();
+        let number = *self.number.get_or_insert_with(unused);
         self.date = platform::local_date_and_time();
         let head =
             [&self.date, &self.title, &self.exercise, &self.running].map(|field| field.replace('\0', ""));
         let stored = head.join("\0") + "\0" + &self.text;
-        platform::store(&key(number), &stored);
+        records::write(&key(number), stored.clone());
         reindex(number, true);
-        platform::keep(OPEN, Some(&number.to_string()));
-        self.stored = platform::stored(&key(number));
-        self.stored == Some(stored)
+        self.tie_to_history_entry();
+        self.stored = Some(stored);
+        records::problem().is_none()
     }
 }
 
@@ -124,7 +143,7 @@ pub fn restore(query: &str) -> String {
         Some(("draft", number)) => number.parse().ok() == draft.number,
         Some((key, id)) => key == "exercise" && id == draft.exercise,
     };
-    let draft = all().into_iter().find(is_wanted);
+    let draft = left_here().into_iter().chain(all()).find(is_wanted);
     let number = draft.as_ref().and_then(|draft| draft.number);
     platform::keep(OPEN, number.map(|number| number.to_string()).as_deref());
     match draft {

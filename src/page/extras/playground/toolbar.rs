@@ -4,6 +4,7 @@ use super::drafts::{self, Draft, query_for};
 use super::reference::reference_view;
 use crate::page::run::solved_challenges::{is_solved, load_solved_challenges};
 use crate::page::widgets::icons::{self, icon};
+use crate::page::widgets::own_copy::{StorageAdvice, save_button};
 use crate::platform;
 use netsplit_catalogue::labs::PLAYGROUND;
 use netsplit_engine::controls::{Msg, Tab};
@@ -107,6 +108,7 @@ fn my_code_view(current: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg
         html! {
             <li>
                 <a class="scene" href={format!("#/playground?draft={number}")}>{ tr(&draft.title) }{ " " }<small class="hint">{ &draft.date }</small></a>
+                { save_button(tr(&draft.title), "js", "text/javascript", draft.text.clone()) }
                 <button type="button" class="btn ghost small" aria-label={t!("Delete {name}", name)} {onclick}>{ "✕" }</button>
             </li>
         }
@@ -126,6 +128,7 @@ fn my_code_view(current: &Draft, act: &Callback<Action>, dispatch: &Callback<Msg
             }
             if !all.is_empty() {
                 <h3>{ t!("Saved in this browser") }</h3>
+                <StorageAdvice />
                 <ul>{ for all.iter().map(item) }</ul>
             }
         </>

@@ -71,7 +71,7 @@ impl Component for Workbench {
 
     fn create(ctx: &Context<Self>) -> Self {
         let draft = Draft::of(program(ctx));
-        if draft.text != draft.running {
+        if draft.text != program(ctx).source {
             ctx.link().send_message(Event::TypingPaused);
         }
         let closer = |name: &'static str| {
