@@ -3,6 +3,7 @@
 use super::drafts::{self, Draft};
 use super::editor::{self, ExampleEditor};
 use crate::page::widgets::icons::{self, icon};
+use crate::page::widgets::own_copy::{StorageAdvice, save_button};
 use crate::platform;
 use crate::platform::records::{self, Problem};
 use netsplit_catalogue::labs;
@@ -25,6 +26,7 @@ pub struct Row {
     /// The lab, the number of steps and the date.
     details: String,
     is_readable: bool,
+    text: String,
 }
 
 pub fn rows() -> Vec<Row> {
@@ -52,7 +54,7 @@ impl Row {
         } else {
             t!("Unreadable example").to_owned()
         };
-        Row { draft, name, details, is_readable }
+        Row { draft, name, details, is_readable, text }
     }
 }
 
@@ -121,7 +123,7 @@ impl ExampleEditor {
                     onclick={self.send.reform(|_| editor::Event::List(Event::Toggle))}>{ t!("Your examples") }{ icon(icons::DOWN) }</button>
                 if let Some(rows) = &self.list {
                     <div>
-                        if rows.is_empty() { <p class="hint">{ t!("Your browser keeps every example that you work on, and lists it here.") }</p> }
+                        if rows.is_empty() { <p class="hint">{ t!("Your browser keeps every example that you work on, and lists it here.") }</p> } else { <StorageAdvice /> }
                         <ul aria-label={t!("Your examples")}>{ rows_view(false) }</ul>
                         if rows.iter().any(|row| row.draft.is_undone) {
                             <details><summary>{ t!("Versions before Undo") }</summary><ul>{ rows_view(true) }</ul></details>
@@ -132,17 +134,19 @@ impl ExampleEditor {
         }
     }
 
-    fn row_view(&self, Row { draft, name, details, is_readable }: &Row) -> Html {
+    fn row_view(&self, Row { draft, name, details, is_readable, text }: &Row) -> Html {
         let delete = {
             let id = draft.id.clone();
             let name = name.clone();
             self.send
                 .reform(move |_| editor::Event::List(Event::Delete { id: id.clone(), name: name.clone() }))
         };
+        let save = is_readable.then(|| save_button(name, "md", "text/markdown", text.clone()));
         html! {
             <li key={draft.id.clone()}>
                 if self.place.draft.as_ref() == Some(draft) {
                     <b>{ name }</b>
+                    { save }
                     <span class="hint">{ t!("Currently open") }</span>
                 } else {
                     if *is_readable {
@@ -150,6 +154,7 @@ impl ExampleEditor {
                     } else {
                         <b>{ name }</b>
                     }
+                    { save }
                     <button class="btn ghost small" aria-label={t!("Delete “{name}”", name)} onclick={delete}>{ t!("Delete") }</button>
                 }
                 <p class="hint">{ details }</p>
