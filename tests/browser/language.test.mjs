@@ -137,7 +137,7 @@ async function germanSeek(page, ms) {
 
 pageTest("four dialogs show no English on the German page", { ...GERMAN, route: "#/raft?seed=42" }, async ({ page }) => {
   await germanSeek(page, 700);
-  for (const name of ["Moment teilen", "Netz teilen", "Schreiben", "Einbetten"]) {
+  for (const name of ["Moment teilen", "Netz trennen", "Schreiben", "Einbetten"]) {
     if (name === "Einbetten") await button(page, "Menü").click();
     await button(page, name).first().click();
     await page.getByRole("dialog").waitFor();
@@ -214,7 +214,7 @@ if (THOROUGH)
     `<!doctype html><html lang="en"><title>x</title><link rel="icon" href="data:,"><p lang="de"><script type="module" src="/netsplit.js"></script><netsplit-lab id="one" lab="raft" height="420"></netsplit-lab></p>`,
     {},
     async ({ page }) => {
-      await page.locator("#one").getByRole("button", { name: "Netz teilen", exact: true }).waitFor();
+      await page.locator("#one").getByRole("button", { name: "Netz trennen", exact: true }).waitFor();
       assert.equal(await page.locator("html").getAttribute("lang"), "en", "the page's own language is left alone");
     },
   );
