@@ -47,8 +47,8 @@ pub(super) struct Attempt {
     instruction: usize,
     fork: Fork,
     limits: Limits,
-    /// Whether the service had users when the task was set.
-    had_users: bool,
+    /// Whether the service still has users after the lesson's own solution.
+    keeps_users: bool,
     /// The actions before the task. A reader who rewinds can branch off ahead of some of them.
     actions_before: Vec<TimedInput>,
     /// How many lines of the story came before the task.
@@ -118,6 +118,9 @@ impl Guide {
 
     /// Sets the task whose instruction has just been said. The run waits for the reader's first action.
     pub(super) fn set_task(&mut self, limits: Limits, player: &mut Player) {
+        let mut solved = player.clone_with_current_branch_only();
+        // A solution that doesn't fit is reported when the reader asks for it.
+        let _ = self.apply_solution(&mut solved);
         self.current.attempt = Some(Attempt {
             progress: TaskProgress::Waiting,
             instruction: self.said().len() - 1,
@@ -127,7 +130,7 @@ impl Guide {
                 pace: player.pace.mode(),
             },
             limits,
-            had_users: !service(player).lacks_users,
+            keeps_users: !service(&solved).lacks_users,
             actions_before: queries::actions_so_far(&player.timeline).cloned().collect(),
             lines_before: player.timeline.story_line_count_at_playhead(),
             actions_seen: 0,
@@ -166,7 +169,7 @@ impl Guide {
             Goal::Status(name) => {
                 let status = service(player);
                 // A service hasn't failed just because its users are gone.
-                status.state.as_str() == name && !(status.lacks_users && attempt.had_users)
+                status.state.as_str() == name && !(status.lacks_users && attempt.keeps_users)
             }
             Goal::Event(name) => {
                 let wait = WaitCondition {

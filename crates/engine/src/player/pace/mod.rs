@@ -358,10 +358,12 @@ impl Pace {
     }
 
     /// Whether playback can wait for a milestone without putting off the consequence of the reader's action.
-    /// On the way to a pause that the reader has asked for, it does so only while it has time to spare.
+    /// On the way to a pause that the reader has asked for, or to the end of a counterexample, it does so only while it
+    /// has time to spare.
     pub(super) fn waits_for_milestone(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
+        let is_on_its_way = self.wait.is_some() || self.replay_end.is_some_and(|end| told.when.at < end);
         self.waits_for_reader()
-            && (self.wait.is_none() || self.spare_seconds > 0.0)
+            && (!is_on_its_way || self.spare_seconds > 0.0)
             && !self.hurry.is_leftover(timeline.trace(), told)
             && !self.hurry.is_old_news(told)
             && !self.hurry.hurries_past(told.when.at)
