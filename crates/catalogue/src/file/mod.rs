@@ -32,8 +32,7 @@ pub fn parse(text: &str) -> Result<File, FileError> {
         let plain = tidy_given(&input.what).unwrap_or_else(|| tidy(&input.what));
         // A link holds a `given` line as it is spelt, and the same file must go on giving the same link.
         let lines = GivenLine::parse(&input.what).zip(GivenLine::parse(&plain));
-        if !lines
-            .is_some_and(|(typed, plain)| (typed.node(), typed.fields()) == (plain.node(), plain.fields()))
+        if lines.is_none_or(|(typed, plain)| (typed.node(), typed.fields()) != (plain.node(), plain.fields()))
         {
             input.what = plain;
         }
