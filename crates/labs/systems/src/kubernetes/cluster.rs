@@ -1,6 +1,6 @@
 //! The objects in etcd, and the controllers that depend on nothing else.
 
-use super::{Config, Context, Endpoint, Workload, story, workers};
+use super::{Config, Context, Endpoints, Workload, story, workers};
 use netsplit_sim::{NodeId, Value, ran};
 use serde::Serialize;
 
@@ -47,15 +47,17 @@ pub struct Cluster {
     pub wanted: u8,
     pub pods: Vec<Pod>,
     pub not_ready: Vec<NodeId>,
+    /// The silent workers whose wait before eviction has begun.
+    pub tainted: Vec<NodeId>,
     pub next_uid: u32,
-    /// Counts the deletions, so that a heartbeat can say which of them its kubelet knows of.
+    /// Rises with each deletion and each change to the endpoints, so that the workers can say what they know of.
     pub version: u64,
 }
 
 impl Cluster {
     /// Returns a cluster that has settled, with its pods spread over the workers.
     pub fn initial(config: &Config) -> Self {
-        let mut cluster = Cluster { wanted: config.replicas as u8, ..Cluster::default() };
+        let mut cluster = Cluster { wanted: config.replicas as u8, version: 1, ..Cluster::default() };
         let workers: Vec<NodeId> = workers(config).collect();
         for (ordinal, worker) in (0..cluster.wanted).zip(workers.iter().cycle()) {
             let id = cluster.new_id((config.workload == Workload::StatefulSet).then_some(ordinal));
@@ -78,8 +80,12 @@ impl Cluster {
         self.active().filter(|pod| pod.worker == Some(worker)).map(|pod| pod.id).collect()
     }
 
-    pub fn endpoints(&self) -> Vec<Endpoint> {
-        self.active().filter(|pod| pod.is_ready).filter_map(|pod| Some((pod.id, pod.worker?))).collect()
+    pub fn endpoints(&self) -> Endpoints {
+        let ready = self.active().filter(|pod| pod.is_ready);
+        Endpoints {
+            pods: ready.filter_map(|pod| Some((pod.id, pod.worker?))).collect(),
+            version: self.version,
+        }
     }
 
     /// Marks a pod as Terminating. Its object stays until the kubelet confirms that the pod has stopped.
@@ -91,14 +97,23 @@ impl Cluster {
         self.pods.retain(|pod| pod.id != id || pod.worker.is_some() && config.confirm);
     }
 
-    /// Returns the pod to delete if there are too many: one that isn't ready, or else the newest on the fullest worker.
-    fn surplus(&self) -> Option<PodId> {
-        let beyond =
-            self.active().filter(|pod| pod.id.ordinal >= Some(self.wanted)).max_by_key(|pod| pod.id.ordinal);
-        let crowding = |pod: &Pod| pod.worker.map(|worker| self.pods_on(worker).len());
-        let least_needed = || self.active().max_by_key(|pod| (!pod.is_ready, crowding(pod), pod.id.uid));
-        let is_over = self.active().count() > self.wanted.into();
-        beyond.or_else(|| least_needed().filter(|_| is_over)).map(|pod| pod.id)
+    /// Returns the first wanted ordinal of a `StatefulSet` without a ready pod. Those after it have to wait.
+    fn first_unready_ordinal(&self) -> Option<u8> {
+        let is_ready = |ordinal: u8| self.active().any(|pod| pod.id.ordinal == Some(ordinal) && pod.is_ready);
+        (0..self.wanted).find(|ordinal| !is_ready(*ordinal))
+    }
+
+    /// Returns the pod to delete if there are too many. A Deployment picks one that isn't ready, or else the newest on
+    /// the fullest worker. A `StatefulSet` removes its last pod, and waits until that is gone.
+    fn surplus(&self, workload: Workload) -> Option<PodId> {
+        if workload == Workload::Deployment {
+            let crowding = |pod: &Pod| pod.worker.map(|worker| self.pods_on(worker).len());
+            let least_needed = self.active().max_by_key(|pod| (!pod.is_ready, crowding(pod), pod.id.uid))?;
+            return (self.active().count() > self.wanted.into()).then_some(least_needed.id);
+        }
+        let last = self.pods.iter().max_by_key(|pod| pod.id.ordinal)?;
+        let is_surplus = last.id.ordinal >= Some(self.wanted) && last.deleted_in.is_none();
+        (is_surplus && self.first_unready_ordinal().is_none()).then_some(last.id)
     }
 
     /// Returns an ID for a pod that is missing. A Terminating pod doesn't count, but it keeps its ordinal taken.
@@ -106,16 +121,16 @@ impl Cluster {
         if workload == Workload::Deployment {
             return (self.active().count() < self.wanted.into()).then(|| self.new_id(None));
         }
-        let is_free = |ordinal: &u8| self.pods.iter().all(|pod| pod.id.ordinal != Some(*ordinal));
-        let ordinal = (0..self.wanted).find(is_free)?;
-        Some(self.new_id(Some(ordinal)))
+        let ordinal = self.first_unready_ordinal()?;
+        let is_free = self.pods.iter().all(|pod| pod.id.ordinal != Some(ordinal));
+        is_free.then(|| self.new_id(Some(ordinal)))
     }
 }
 
 /// The workload's controller and the scheduler. They look only at the present state, and never at what has changed.
 pub fn reconcile(cx: &mut Context) {
     let config = cx.config;
-    while let Some(id) = cx.disk.cluster.surplus() {
+    while let Some(id) = cx.disk.cluster.surplus(config.workload) {
         ran!(cx, "remove", id => story::REMOVES, id);
         cx.disk.cluster.delete(id, config);
     }

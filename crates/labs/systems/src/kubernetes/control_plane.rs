@@ -1,56 +1,50 @@
-//! The control plane: the API server and the node controller. No request of a user passes through it.
+//! The control plane, which stores what the workers report and tells them what to run. No request passes through it.
 
 use super::cluster::{self, PodId, REPLICAS_MAX};
-use super::{Command, Context, Endpoint, Message, SERVICE, Timer, story, workers};
+use super::node_controller::NodeController;
+use super::{Command, Context, Endpoint, Message, story, workers};
 use netsplit_sim::{NodeId, narrate, ran};
 use serde::Serialize;
 
-/// What the workers and the service were last told.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct ControlPlane {
+    pub nodes: NodeController,
+    /// The pods that each worker was last told to run.
     pods: Vec<Vec<PodId>>,
+    /// The endpoints that the workers were last sent.
     endpoints: Vec<Endpoint>,
 }
 
 impl ControlPlane {
-    /// Its timers don't survive a restart, so every wait begins again.
     pub fn start(cx: &mut Context) -> Self {
-        for worker in workers(cx.config) {
-            if cx.disk.cluster.not_ready.contains(&worker) {
-                cx.set_timer(Timer::Eviction(worker), cx.config.toleration);
-            } else {
-                cx.set_timer(Timer::Grace(worker), cx.config.grace);
-            }
-        }
-        cx.set_timer(Timer::Resync, cx.config.heartbeat);
+        let nodes = NodeController::start(cx);
         let cluster = &cx.disk.cluster;
         let pods = workers(cx.config).map(|worker| cluster.pods_on(worker)).collect();
-        ControlPlane { pods, endpoints: cluster.endpoints() }
+        ControlPlane { nodes, pods, endpoints: cluster.endpoints().pods }
     }
 
-    /// Stands for the watches that the kubelets and kube-proxy open again after a broken connection.
-    pub fn resync(&mut self, cx: &mut Context) {
-        self.reconcile(true, cx);
-        cx.set_timer(Timer::Resync, cx.config.heartbeat);
-    }
-
-    /// Runs the controllers, and sends out what has changed or, with `repeats`, everything.
-    fn reconcile(&mut self, repeats: bool, cx: &mut Context) {
+    /// Runs the controllers, and sends out what has changed. The `caller` gets everything, which stands for the watches
+    /// that its kubelet and kube-proxy open again after a broken connection.
+    fn reconcile(&mut self, caller: Option<NodeId>, cx: &mut Context) {
         cluster::reconcile(cx);
+        let ready = cx.disk.cluster.endpoints().pods;
+        let are_endpoints_new = ready != self.endpoints;
+        if are_endpoints_new {
+            ran!(cx, "publish", ready.len());
+            cx.disk.cluster.version += 1;
+            self.endpoints = ready;
+        }
         for (worker, told) in workers(cx.config).zip(&mut self.pods) {
             let pods = cx.disk.cluster.pods_on(worker);
             let is_news = pods != *told;
-            if is_news || repeats {
+            if is_news || caller == Some(worker) {
                 told.clone_from(&pods);
                 cx.send(worker, Message::Pods { pods, version: cx.disk.cluster.version, is_news });
             }
-        }
-        let endpoints = cx.disk.cluster.endpoints();
-        let is_news = endpoints != self.endpoints;
-        if is_news || repeats {
-            ran!(cx, "publish", endpoints.len());
-            self.endpoints.clone_from(&endpoints);
-            cx.send(SERVICE, Message::Endpoints { endpoints, is_news });
+            if are_endpoints_new || caller == Some(worker) {
+                let endpoints = cx.disk.cluster.endpoints();
+                cx.send(worker, Message::Endpoints { endpoints, is_news: are_endpoints_new });
+            }
         }
     }
 
@@ -62,18 +56,7 @@ impl ControlPlane {
         cx: &mut Context,
     ) {
         ran!(cx, "on-heartbeat", worker);
-        cx.set_timer(Timer::Grace(worker), cx.config.grace);
-        if cx.disk.cluster.not_ready.contains(&worker) {
-            narrate!(cx, story::READY_AGAIN, worker);
-            // The other workers get a fresh wait, because they might be about to return too.
-            if cx.disk.cluster.not_ready.len() as u64 == cx.config.nodes {
-                for other in workers(cx.config) {
-                    cx.set_timer(Timer::Eviction(other), cx.config.toleration);
-                }
-            }
-            cx.cancel_timer(Timer::Eviction(worker));
-            cx.disk.cluster.not_ready.retain(|other| *other != worker);
-        }
+        self.nodes.on_heartbeat(worker, cx);
         let pods = &mut cx.disk.cluster.pods;
         for pod in pods.iter_mut().filter(|pod| pod.worker == Some(worker)) {
             pod.is_ready = running.contains(&(pod.id, true));
@@ -86,26 +69,15 @@ impl ControlPlane {
         if pods.len() < before {
             ran!(cx, "forget");
         }
-        self.reconcile(false, cx);
+        self.reconcile(Some(worker), cx);
     }
 
-    /// The node controller can't tell a dead worker from one that is cut off.
     pub fn on_silence(&mut self, worker: NodeId, cx: &mut Context) {
-        ran!(cx, "not-ready", worker => story::NOT_READY, worker);
-        cx.disk.cluster.not_ready.push(worker);
-        for pod in cx.disk.cluster.pods.iter_mut().filter(|pod| pod.worker == Some(worker)) {
-            pod.is_ready = false;
-        }
-        cx.set_timer(Timer::Eviction(worker), cx.config.toleration);
-        self.reconcile(false, cx);
+        self.nodes.on_silence(worker, cx);
+        self.reconcile(None, cx);
     }
 
-    /// If every worker is silent, the fault is probably the control plane's own, so it leaves the pods alone.
     pub fn evict(&mut self, worker: NodeId, cx: &mut Context) {
-        if cx.disk.cluster.not_ready.len() as u64 == cx.config.nodes {
-            ran!(cx, "spare" => story::SPARES);
-            return cx.set_timer(Timer::Eviction(worker), cx.config.toleration.max(cx.config.grace));
-        }
         for id in cx.disk.cluster.pods_on(worker) {
             ran!(cx, "evict", id => story::EVICTS, id, worker);
             cx.disk.cluster.delete(id, cx.config);
@@ -113,7 +85,7 @@ impl ControlPlane {
                 narrate!(cx, story::WAITS, id);
             }
         }
-        self.reconcile(false, cx);
+        self.reconcile(None, cx);
     }
 
     pub fn on_command(&mut self, command: Command, cx: &mut Context) {
@@ -132,11 +104,13 @@ impl ControlPlane {
                 }
             }
             Command::Scale(step) => {
-                cluster.wanted = cluster.wanted.saturating_add_signed(step).clamp(1, REPLICAS_MAX);
+                // Only a wiped control plane wants no pod.
+                let fewest = cluster.wanted.min(1);
+                cluster.wanted = cluster.wanted.saturating_add_signed(step).clamp(fewest, REPLICAS_MAX);
                 narrate!(cx, story::SCALES, u32::from(cx.disk.cluster.wanted));
             }
             Command::Request | Command::CrashContainer => {}
         }
-        self.reconcile(false, cx);
+        self.reconcile(None, cx);
     }
 }

@@ -1,7 +1,7 @@
 //! A worker node. Its kubelet keeps the node's pods running until the control plane says otherwise.
 
 use super::cluster::{Cluster, PodId};
-use super::{CONTROL_PLANE, Context, Message, SERVICE, Timer, story};
+use super::{CONTROL_PLANE, Context, Endpoints, Message, SERVICE, Timer, story};
 use netsplit_sim::{MS, Micros, Value, ran};
 use serde::Serialize;
 
@@ -14,6 +14,8 @@ pub struct Kubelet {
     pub pods: Vec<(PodId, bool)>,
     /// The version of the cluster that the kubelet last heard of.
     version: u64,
+    /// What the worker's kube-proxy last heard.
+    endpoints: Endpoints,
 }
 
 impl Kubelet {
@@ -21,8 +23,9 @@ impl Kubelet {
     pub fn start(cx: &mut Context) -> Self {
         let mut kubelet = Kubelet::default();
         if !std::mem::replace(&mut cx.disk.has_booted, true) {
-            kubelet.pods =
-                Cluster::initial(cx.config).pods_on(cx.me).into_iter().map(|id| (id, true)).collect();
+            let cluster = Cluster::initial(cx.config);
+            kubelet.pods = cluster.pods_on(cx.me).into_iter().map(|id| (id, true)).collect();
+            kubelet.endpoints = cluster.endpoints();
         }
         kubelet.send_heartbeat(cx);
         kubelet
@@ -31,11 +34,17 @@ impl Kubelet {
     pub fn send_heartbeat(&self, cx: &mut Context) {
         ran!(cx, "heartbeat", Value::list(self.pods.iter().map(|(id, _)| *id)));
         cx.send(CONTROL_PLANE, Message::Heartbeat { pods: self.pods.clone(), version: self.version });
+        cx.send(SERVICE, Message::Endpoints { endpoints: self.endpoints.clone(), is_news: false });
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat);
     }
 
-    fn is_starting(&self) -> bool {
-        self.pods.iter().any(|(_, is_ready)| !is_ready)
+    /// The forwarding rules are on the workers, so the service changes only if a worker hears from the control plane.
+    pub fn on_endpoints(&mut self, endpoints: Endpoints, cx: &mut Context) {
+        if endpoints.version > self.endpoints.version {
+            ran!(cx, "proxy");
+            self.endpoints = endpoints.clone();
+            cx.send(SERVICE, Message::Endpoints { endpoints, is_news: false });
+        }
     }
 
     pub fn on_pods(&mut self, wanted: &[PodId], version: u64, cx: &mut Context) {
@@ -43,6 +52,7 @@ impl Kubelet {
         let unwanted: Vec<_> = self.pods.extract_if(.., |(id, _)| !wanted.contains(id)).collect();
         for (id, _) in &unwanted {
             ran!(cx, "stop", *id => story::STOPS, *id);
+            cx.cancel_timer(Timer::Startup(*id));
         }
         for id in wanted {
             if self.pods.iter().all(|(running, _)| running != id) {
@@ -55,21 +65,15 @@ impl Kubelet {
         }
     }
 
-    /// Pods start one after the other.
     fn launch(&mut self, id: PodId, cx: &mut Context) {
-        if !self.is_starting() {
-            cx.set_timer(Timer::Startup, STARTUP);
-        }
+        cx.set_timer(Timer::Startup(id), STARTUP);
         self.pods.push((id, false));
     }
 
-    pub fn on_started(&mut self, cx: &mut Context) {
-        let Some((id, is_ready)) = self.pods.iter_mut().find(|(_, is_ready)| !is_ready) else { return };
+    pub fn on_started(&mut self, id: PodId, cx: &mut Context) {
+        let Some((_, is_ready)) = self.pods.iter_mut().find(|(pod, _)| *pod == id) else { return };
         *is_ready = true;
-        ran!(cx, "ready", *id => story::READY, *id);
-        if self.is_starting() {
-            cx.set_timer(Timer::Startup, STARTUP);
-        }
+        ran!(cx, "ready", id => story::READY, id);
         self.send_heartbeat(cx);
     }
 

@@ -3,7 +3,7 @@
 //! | in the sources | here |
 //! |---|---|
 //! | Burns et al. 2016, *Borg, Omega, and Kubernetes*: reconciliation loops | `control_plane` |
-//! | Kubernetes' documentation, *Nodes*: heartbeats and the node controller | `control_plane` |
+//! | Kubernetes' documentation, *Nodes*: heartbeats and the node controller | `control_plane`, `node_controller` |
 //! | the same, *ReplicaSet*, *StatefulSets* and *Force Delete StatefulSet Pods* | `cluster` |
 //! | the same, *Pod Lifecycle*: the kubelet starts, restarts and stops pods | `kubelet` |
 //! | the same, *Service* and *EndpointSlices* | `traffic` |
@@ -12,6 +12,7 @@ mod cluster;
 mod control_plane;
 mod kubelet;
 pub mod lab;
+mod node_controller;
 mod parameters;
 mod properties;
 mod story;
@@ -49,13 +50,20 @@ pub struct Disk {
     /// What the control plane keeps in etcd.
     cluster: Cluster,
     /// The pods to which the service forwards requests.
-    endpoints: Vec<Endpoint>,
+    endpoints: Endpoints,
     /// Whether a worker has booted before. At first, its pods are already running.
     has_booted: bool,
 }
 
 /// A pod, and the worker that it runs on.
 type Endpoint = (PodId, NodeId);
+
+/// The pods that were ready in one version of the cluster.
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Endpoints {
+    pods: Vec<Endpoint>,
+    version: u64,
+}
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
@@ -72,14 +80,15 @@ pub enum Message {
         pods: Vec<(PodId, bool)>,
         version: u64,
     },
-    /// The pods that a worker should run. The control plane repeats this, as it does the endpoints.
+    /// The pods that a worker should run. The control plane repeats this in reply to each heartbeat.
     Pods {
         pods: Vec<PodId>,
         version: u64,
         is_news: bool,
     },
+    /// Goes to each worker's kube-proxy, and from there to the service.
     Endpoints {
-        endpoints: Vec<Endpoint>,
+        endpoints: Endpoints,
         is_news: bool,
     },
     Request {
@@ -96,13 +105,14 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Heartbeat,
-    Resync,
     /// The worker has been silent for the grace period.
     Grace(NodeId),
+    /// The node controller looks for a silent worker to taint.
+    Taint,
     /// The worker's pods have tolerated its silence for long enough.
     Eviction(NodeId),
-    /// The first of the worker's pods that are starting is ready.
-    Startup,
+    /// The pod is ready.
+    Startup(PodId),
     Workload,
     /// The oldest open request times out.
     Request,
@@ -160,6 +170,9 @@ impl Protocol for Kubernetes {
                 kubelet.on_pods(&pods, version, cx);
             }
             (Kubernetes::Worker(kubelet), Message::Request { id, pod }) => kubelet.on_request(id, pod, cx),
+            (Kubernetes::Worker(kubelet), Message::Endpoints { endpoints, .. }) => {
+                kubelet.on_endpoints(endpoints, cx);
+            }
             (Kubernetes::Service(_), Message::Endpoints { endpoints, .. }) => {
                 traffic::on_endpoints(endpoints, cx);
             }
@@ -172,11 +185,11 @@ impl Protocol for Kubernetes {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (self, timer) {
-            (Kubernetes::ControlPlane(plane), Timer::Resync) => plane.resync(cx),
             (Kubernetes::ControlPlane(plane), Timer::Grace(worker)) => plane.on_silence(worker, cx),
+            (Kubernetes::ControlPlane(plane), Timer::Taint) => plane.nodes.taint_next(cx),
             (Kubernetes::ControlPlane(plane), Timer::Eviction(worker)) => plane.evict(worker, cx),
             (Kubernetes::Worker(kubelet), Timer::Heartbeat) => kubelet.send_heartbeat(cx),
-            (Kubernetes::Worker(kubelet), Timer::Startup) => kubelet.on_started(cx),
+            (Kubernetes::Worker(kubelet), Timer::Startup(pod)) => kubelet.on_started(pod, cx),
             (Kubernetes::Users(users), Timer::Workload) => users.on_workload(cx),
             (Kubernetes::Users(users), Timer::Request) => users.on_timeout(cx),
             _ => {}
@@ -192,10 +205,11 @@ impl Protocol for Kubernetes {
         }
     }
 
-    /// An empty etcd knows of no pods. The workload is created again, as an operator would do.
+    /// An empty etcd knows neither the pods nor that any are wanted.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        new.cluster = Cluster { pods: Vec::new(), not_ready: Vec::new(), ..old.cluster };
-        new.endpoints.clear();
+        let Cluster { next_uid, version, .. } = old.cluster;
+        new.cluster = Cluster { next_uid, version: version + 1, ..Cluster::default() };
+        new.endpoints = Endpoints::default();
         new.has_booted = true;
     }
 }

@@ -18,6 +18,8 @@ netsplit_sim::story! {
     EVICTS "kubernetes.evicts" "{0} has waited long enough, and evicts {1} from {2}." => "pod evicted";
     WAITS "kubernetes.waits" "{0} can't replace {1}, because the old pod might still be running." => "replacement held back";
     SPARES "kubernetes.spares" "{0} hears from no node at all, so it evicts nothing." => "eviction suspended";
+    SPARES_MOST "kubernetes.spares-most" "{0} hears from too few nodes, so it begins no more evictions."
+        => "eviction suspended";
     ROUTES "kubernetes.routes" "{0} now sends requests to {1} of the pods.";
 }
 

@@ -1,7 +1,7 @@
 //! The path of a request: from the users through the service to a pod.
 
 use super::cluster::PodId;
-use super::{Context, Endpoint, Message, SERVICE, Timer, USERS, story};
+use super::{Context, Endpoints, Message, SERVICE, Timer, USERS, story};
 use netsplit_kit::client::{is_due, set_wake_timer};
 use netsplit_sim::{Micros, Outcome, narrate, ran};
 use netsplit_text::msg;
@@ -15,10 +15,13 @@ pub struct Service {
     turn: u32,
 }
 
-/// The service keeps its endpoints until it gets new ones, however long that takes.
-pub fn on_endpoints(endpoints: Vec<Endpoint>, cx: &mut Context) {
-    if endpoints.len() != cx.disk.endpoints.len() {
-        narrate!(cx, story::ROUTES, endpoints.len());
+/// The service keeps its endpoints until a worker has newer ones, however long that takes.
+pub fn on_endpoints(endpoints: Endpoints, cx: &mut Context) {
+    if endpoints.version <= cx.disk.endpoints.version {
+        return;
+    }
+    if endpoints.pods.len() != cx.disk.endpoints.pods.len() {
+        narrate!(cx, story::ROUTES, endpoints.pods.len());
     }
     cx.disk.endpoints = endpoints;
 }
@@ -27,8 +30,8 @@ impl Service {
     /// The service neither checks that a pod works, nor tries another.
     pub fn forward(&mut self, id: u32, cx: &mut Context) {
         self.turn += 1;
-        let place = (self.turn as usize).checked_rem(cx.disk.endpoints.len());
-        let Some((pod, worker)) = place.map(|place| cx.disk.endpoints[place]) else {
+        let place = (self.turn as usize).checked_rem(cx.disk.endpoints.pods.len());
+        let Some((pod, worker)) = place.map(|place| cx.disk.endpoints.pods[place]) else {
             return cx.send(USERS, Message::Response { id, pod: None });
         };
         ran!(cx, "forward", pod);

@@ -15,7 +15,7 @@ pub fn picture(world: &World) -> Picture {
     picture.add_link(USERS, SERVICE);
     for node in workers() {
         picture.links.push(Link { is_dashed: true, ..Link::new(node, CONTROL_PLANE) });
-        if world.node(SERVICE).disk.endpoints.iter().any(|(_, worker)| *worker == node) {
+        if world.node(SERVICE).disk.endpoints.pods.iter().any(|(_, worker)| *worker == node) {
             picture.add_link(SERVICE, node);
         }
     }
@@ -35,7 +35,7 @@ fn pod_cell(id: PodId, state: CellState) -> Cell {
 
 fn control_plane(world: &World) -> Card {
     let cluster = &world.node(CONTROL_PLANE).disk.cluster;
-    let ready = cluster.endpoints().len();
+    let ready = cluster.endpoints().pods.len();
     let tone = if ready == usize::from(cluster.wanted) { Tone::Good } else { Tone::Bad };
     let count = Row::new(t!("wanted: {count}", count = cluster.wanted), t!("ready: {count}", count = ready));
     let object = |pod: &Pod| {
@@ -63,7 +63,7 @@ fn control_plane(world: &World) -> Card {
 }
 
 fn service(world: &World) -> Card {
-    let endpoints = world.node(SERVICE).disk.endpoints.iter();
+    let endpoints = world.node(SERVICE).disk.endpoints.pods.iter();
     let cells = endpoints.map(|(id, _)| pod_cell(*id, CellState::Solid).legend("endpoint")).collect();
     Card {
         icon: Icon::Fork,

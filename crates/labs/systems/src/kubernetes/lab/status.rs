@@ -2,13 +2,14 @@
 
 use crate::kubernetes::cluster::PodId;
 use crate::kubernetes::kubelet::STARTUP;
+use crate::kubernetes::node_controller::is_eviction_suspended;
 use crate::kubernetes::properties::running_pods;
 use crate::kubernetes::{CONTROL_PLANE, Config, Endpoint, Kind, Kubernetes, SERVICE, USERS, workers};
 use netsplit_kit::script::run_command;
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Input, Live, LiveContext, MS, Micros, Need, Observation, Progress,
-    Request, Resizing, Service, Split, Timing, Work,
+    Repair, Request, Resizing, Service, Split, Timing, Work,
 };
 use netsplit_text::t;
 
@@ -26,6 +27,7 @@ pub const LIVE: Live<Kubernetes> = Live {
         progress,
         are_parts_exclusive: true,
         condition,
+        repairs,
         reliance,
         describe,
         ..Service::new(needs, request, timing)
@@ -51,7 +53,7 @@ fn needs(world: &World) -> Vec<Need> {
 
 /// The service takes its endpoints in turn, so these requests try them all.
 fn request(world: &World, _: Need) -> Request {
-    let count = world.node(SERVICE).disk.endpoints.len().max(1);
+    let count = world.node(SERVICE).disk.endpoints.pods.len().max(1);
     Request { inputs: vec![send(); count], mark: count as u64 }
 }
 
@@ -78,15 +80,32 @@ fn serves(world: &World, (pod, worker): Endpoint) -> bool {
 }
 
 fn has_dead_endpoint(world: &World) -> bool {
-    world.node(SERVICE).disk.endpoints.iter().any(|endpoint| !serves(world, *endpoint))
+    world.node(SERVICE).disk.endpoints.pods.iter().any(|endpoint| !serves(world, *endpoint))
+}
+
+/// Whether new endpoints reach the service, which they do through a worker.
+fn is_service_managed(world: &World) -> bool {
+    workers(world.config)
+        .any(|worker| world.are_connected(CONTROL_PLANE, worker) && world.are_connected(worker, SERVICE))
+}
+
+fn has_lost_workload(world: &World) -> bool {
+    world.node(CONTROL_PLANE).disk.cluster.wanted == 0
+}
+
+fn repairs(world: &World) -> Vec<Repair> {
+    let inputs = vec![run_command(CONTROL_PLANE, "scale-up", &[])];
+    Vec::from_iter(
+        has_lost_workload(world).then(|| Repair { text: t!("Ask for a pod again.").to_owned(), inputs }),
+    )
 }
 
 /// No request shows that a pod is missing, or that the control plane is about to give up on one.
 fn condition(world: &World) -> Condition {
-    let endpoints = &world.node(SERVICE).disk.endpoints;
+    let endpoints = &world.node(SERVICE).disk.endpoints.pods;
     let is_short = endpoints.len() < world.node(CONTROL_PLANE).disk.cluster.wanted.into();
     let is_silent = |(_, worker): &Endpoint| !world.are_connected(*worker, CONTROL_PLANE);
-    let will_shrink = world.are_connected(CONTROL_PLANE, SERVICE) && endpoints.iter().any(is_silent);
+    let will_shrink = is_service_managed(world) && endpoints.iter().any(is_silent);
     if is_short || will_shrink || has_dead_endpoint(world) { Condition::Impaired } else { Condition::Normal }
 }
 
@@ -114,12 +133,19 @@ fn stray_pod(world: &World) -> Option<PodId> {
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
-    let is_managed = world.are_connected(CONTROL_PLANE, SERVICE);
+    let is_managed = is_service_managed(world);
+    let is_suspended = is_eviction_suspended(&world.node(CONTROL_PLANE).disk.cluster, world.config);
     let headline =
         if has_dead_endpoint(world) { t!("Some requests fail.") } else { t!("Too few pods serve.") };
     match (observation.state, stuck_pod(world), stray_pod(world)) {
+        (Blocked, ..) if has_lost_workload(world) && world.is_up(CONTROL_PLANE) => {
+            Description::new(t!("Requests fail."), t!("The wiped control plane wants no pods."))
+        }
         (Blocked, ..) if !observation.unmet.is_empty() => Description::new(t!("Requests fail."), ""),
         (Partial, ..) if observation.is_network_to_blame() => Description::default(),
+        (Partial, ..) if is_managed && is_suspended => {
+            Description::new(headline, t!("With most nodes NotReady, Kubernetes stops evicting."))
+        }
         (Partial, Some(pod), _) if is_managed => Description::new(
             headline,
             t!("The StatefulSet can't replace {pod}, which might still be running.", pod),

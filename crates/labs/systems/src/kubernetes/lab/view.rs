@@ -22,10 +22,10 @@ impl ProtocolView for Kubernetes {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::Heartbeat => msg!("heartbeat"),
-            Timer::Resync => msg!("next update"),
+            Timer::Taint => msg!("next check"),
             Timer::Grace(_) => msg!("grace period"),
             Timer::Eviction(_) => msg!("eviction"),
-            Timer::Startup => msg!("pod starting"),
+            Timer::Startup(_) => msg!("pod starting"),
             Timer::Workload => msg!("next request"),
             Timer::Request => msg!("no reply"),
         }
@@ -51,7 +51,7 @@ impl ProtocolView for Kubernetes {
                 out.add_disk_field("Terminating", Value::list(terminating.map(|pod| pod.id)));
                 out.add_disk_field("NotReady", Value::list(&cluster.not_ready));
             }
-            (Kind::Service, _) => out.add_disk_field("endpoints", endpoints(&node.disk.endpoints)),
+            (Kind::Service, _) => out.add_disk_field("endpoints", endpoints(&node.disk.endpoints.pods)),
             (_, Some(Kubernetes::Worker(kubelet))) => {
                 let with =
                     |is_ready| kubelet.pods.iter().filter(move |pod| pod.1 == is_ready).map(|(id, _)| *id);
@@ -92,7 +92,7 @@ messages! {
         label: tn!(pods.len() as u64, "run {n} pod", "run {n} pods"),
         fields: ["pods" => Value::list(pods)];
     Message::Endpoints { endpoints: all, is_news } => request(label!("Endpoints"), Tone::Lead).routine_if(!is_news),
-        fields: ["endpoints" => endpoints(all)];
+        fields: ["endpoints" => endpoints(&all.pods)];
     Message::Request { pod, .. } => request(label!("Request"), Tone::Client), fields: ["pod" => pod];
     Message::Response { pod: Some(pod), .. } => reply(label!("Response"), Tone::Good), fields: ["pod" => pod];
     Message::Response { .. } => rejection(label!("Refused"), Tone::Bad);
