@@ -24,6 +24,8 @@ pub struct Broker {
     leading: PerPartition<Option<Leader>>,
     /// Whether the broker has restarted, and the controller doesn't know yet.
     has_restarted: bool,
+    /// What the broker tells a producer that asks for the leaders.
+    metadata: Metadata,
 }
 
 #[derive(Clone, Debug, Serialize)]
@@ -45,8 +47,8 @@ struct Follower {
 
 impl Broker {
     pub fn start(cx: &mut Context) -> Self {
-        let has_restarted = std::mem::replace(&mut cx.disk.has_booted, true);
-        let mut broker = Broker { has_restarted, ..Broker::default() };
+        cx.disk.boots += 1;
+        let mut broker = Broker { has_restarted: cx.disk.boots > 1, ..Broker::default() };
         broker.on_heartbeat(cx);
         broker
     }
@@ -58,11 +60,16 @@ impl Broker {
             Message::Metadata(_) if self.has_restarted => {}
             Message::Metadata(metadata) => self.on_metadata(metadata, cx),
             Message::Produce(record) => self.append(record, cx),
-            Message::Fetch { partition, offset } => {
-                if let Some(leader) = &mut self.leading[partition.index()] {
-                    leader.fetches.insert(from, offset);
-                    leader.answer_fetches(partition, cx);
+            Message::FindLeaders => cx.send(from, Message::Metadata(self.metadata.clone())),
+            Message::Fetch { partition, epoch, offset } => {
+                let Some(leader) = &mut self.leading[partition.index()] else { return };
+                let end = cx.disk.replicas[partition.index()].log.len() as u64;
+                // A leader that is out of date might only lack the records itself.
+                if offset > end && leader.role.epoch >= epoch {
+                    return cx.send(from, Message::OffsetOutOfRange { partition, offset, end });
                 }
+                leader.fetches.insert(from, offset);
+                leader.answer_fetches(partition, cx);
             }
             Message::Replicate { partition, epoch, log } => self.follow(from, partition, epoch, log, cx),
             Message::Replicated { partition, epoch, length } => {
@@ -78,6 +85,7 @@ impl Broker {
     }
 
     fn on_metadata(&mut self, metadata: Metadata, cx: &mut Context) {
+        self.metadata = metadata.clone();
         for (partition, role) in Partition::ALL.into_iter().zip(metadata.partitions) {
             let replica = &mut cx.disk.replicas[partition.index()];
             let leading = &mut self.leading[partition.index()];

@@ -2,9 +2,9 @@
 
 use super::coordinator::GroupState;
 use super::message::Standing;
-use super::topic::{Group, Metadata, Offsets, PARTITIONS, Partition, PerPartition, Record};
+use super::topic::{Group, MemberId, Metadata, Offsets, PARTITIONS, Partition, PerPartition, Record};
 use super::{COORDINATOR, Context, Message, Rebalancing, Timer, story};
-use netsplit_sim::{Micros, Value, narrate, ran};
+use netsplit_sim::{Value, narrate, ran};
 use serde::Serialize;
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -20,8 +20,9 @@ pub struct Consumer {
     /// While the consumer is joining, its request.
     join: Option<Message>,
     last_commit: Offsets,
-    /// When the coordinator last replied, on the consumer's clock.
-    last_contact: Micros,
+    /// What the coordinator has said since the last [poll](Consumer::poll).
+    standing: Standing,
+    assignment: Option<(u32, Offsets)>,
     metadata: Metadata,
 }
 
@@ -29,16 +30,21 @@ fn partitions_in(offsets: Offsets) -> impl Iterator<Item = Partition> {
     Partition::ALL.into_iter().filter(move |partition| offsets[partition.index()].is_some())
 }
 
+fn member_id(cx: &Context) -> MemberId {
+    MemberId { consumer: cx.me, restarts: if cx.config.static_membership { 0 } else { cx.disk.boots - 1 } }
+}
+
 impl Consumer {
     /// A run begins with settled groups. After a restart, a consumer has to join.
     pub fn start(cx: &mut Context) -> Self {
-        let mut consumer = Consumer { last_contact: cx.now, ..Consumer::default() };
-        if std::mem::replace(&mut cx.disk.has_booted, true) {
+        let mut consumer = Consumer::default();
+        cx.disk.boots += 1;
+        if cx.disk.boots > 1 {
             consumer.rejoin([false; PARTITIONS], cx);
         } else {
             let group = GroupState::settled(Group::of(cx.me), cx.config);
             consumer.generation = group.generation;
-            consumer.positions = group.offsets_of(cx.me);
+            consumer.positions = group.offsets_of(member_id(cx));
             consumer.last_commit = consumer.positions;
         }
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat() / 4);
@@ -55,38 +61,48 @@ impl Consumer {
     }
 
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
-        self.check_session(cx);
         match message {
-            Message::Records { offset, records } => self.on_records(offset, &records, cx),
+            Message::Records { offset, records } => return self.on_records(offset, &records, cx),
+            Message::OffsetOutOfRange { partition, offset, end } => self.reset(partition, offset, end, cx),
             Message::Standing { generation, standing, metadata } => {
-                self.metadata = metadata;
-                self.last_contact = cx.now;
+                self.metadata.update(metadata);
                 if generation == self.generation && !self.is_joining() {
-                    self.on_standing(standing, cx);
+                    self.standing = standing;
                 }
             }
-            Message::Assignment { id, generation, offsets } if matches!(self.join, Some(Message::JoinGroup { id: own, .. }) if own == id) =>
-            {
-                self.on_assignment(generation, offsets, cx);
+            Message::Assignment { id, generation, offsets, metadata } => {
+                self.metadata.update(metadata);
+                if matches!(self.join, Some(Message::JoinGroup { id: own, .. }) if own == id) {
+                    self.assignment = Some((generation, offsets));
+                }
             }
             _ => {}
         }
+        if self.buffer.is_empty() {
+            self.poll(cx);
+        }
     }
 
-    /// Also repeats the fetches, in case a partition has moved to another broker.
+    /// Heartbeats go on during the work. So do the fetches, in case a partition has moved to another broker.
     pub fn on_heartbeat(&mut self, cx: &mut Context) {
-        self.check_session(cx);
-        cx.send(COORDINATOR, self.join.clone().unwrap_or(Message::Heartbeat { generation: self.generation }));
+        let heartbeat = Message::Heartbeat { member: member_id(cx), generation: self.generation };
+        cx.send(COORDINATOR, self.join.clone().unwrap_or(heartbeat));
         for partition in self.owned() {
             self.fetch(partition, cx);
         }
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat());
     }
 
-    /// After a pause or without a coordinator, the consumer must assume that its partitions have other owners.
-    fn check_session(&mut self, cx: &mut Context) {
-        if cx.now > self.last_contact + cx.config.session && self.owned().next().is_some() {
-            self.on_standing(Standing::UnknownMember, cx);
+    /// Acts on the coordinator's replies, and begins the next record. Nothing interrupts the work on a record, so a
+    /// consumer finishes it even if the partition has a new owner by then.
+    fn poll(&mut self, cx: &mut Context) {
+        if let Some((generation, offsets)) = self.assignment.take() {
+            self.on_assignment(generation, offsets, cx);
+        }
+        let standing = std::mem::take(&mut self.standing);
+        self.on_standing(standing, cx);
+        if !self.buffer.is_empty() {
+            cx.set_timer(Timer::Process, cx.config.work);
         }
     }
 
@@ -112,21 +128,15 @@ impl Consumer {
     /// Commits, gives up the partitions that it doesn't keep, and asks for a new assignment.
     fn rejoin(&mut self, keeps: PerPartition<bool>, cx: &mut Context) {
         let id = cx.random(1, u32::MAX.into()) as u32;
-        let join = Message::JoinGroup { id, generation: self.generation, offsets: self.progress(cx), keeps };
+        let offsets = self.progress(cx);
+        let join =
+            Message::JoinGroup { member: member_id(cx), id, generation: self.generation, offsets, keeps };
         cx.send(COORDINATOR, join.clone());
         self.join = Some(join);
         for (position, is_kept) in self.positions.iter_mut().zip(keeps) {
             position.take_if(|_| !is_kept);
         }
-        self.drop_records(cx, |_, record| !keeps[record.key.partition().index()]);
-    }
-
-    fn drop_records(&mut self, cx: &mut Context, is_dropped: impl Fn(u64, Record) -> bool) {
-        let first = self.buffer.first().copied();
-        self.buffer.retain(|(offset, record)| !is_dropped(*offset, *record));
-        if self.buffer.first().copied() != first {
-            self.process_next(cx);
-        }
+        self.buffer.retain(|(_, record)| keeps[record.key.partition().index()]);
     }
 
     fn on_assignment(&mut self, generation: u32, offsets: Offsets, cx: &mut Context) {
@@ -139,11 +149,10 @@ impl Consumer {
         }
         self.join = None;
         self.generation = generation;
-        self.last_contact = cx.now;
         self.last_commit = offsets;
         // Another consumer might have got further in a partition that this one believes that it has kept.
         self.positions = std::array::from_fn(|place| self.positions[place].max(offsets[place]));
-        self.drop_records(cx, |offset, record| Some(offset) < offsets[record.key.partition().index()]);
+        self.buffer.retain(|(offset, record)| Some(*offset) >= offsets[record.key.partition().index()]);
         for partition in gained {
             self.fetch(partition, cx);
         }
@@ -158,7 +167,17 @@ impl Consumer {
         let has_records = self.buffer.iter().any(|(_, record)| record.key.partition() == partition);
         if let Some(offset) = self.positions[partition.index()].filter(|_| !has_records) {
             ran!(cx, "fetch", partition, offset);
-            cx.send(self.metadata.leader(partition), Message::Fetch { partition, offset });
+            let epoch = self.metadata.partitions[partition.index()].epoch;
+            cx.send(self.metadata.leader(partition), Message::Fetch { partition, epoch, offset });
+        }
+    }
+
+    /// Goes on from the end of the log, as Kafka's default for `auto.offset.reset` says.
+    fn reset(&mut self, partition: Partition, offset: u64, end: u64, cx: &mut Context) {
+        if self.positions[partition.index()] == Some(offset) {
+            ran!(cx, "reset", end => story::RESETS, partition);
+            self.positions[partition.index()] = Some(end);
+            self.fetch(partition, cx);
         }
     }
 
@@ -170,29 +189,19 @@ impl Consumer {
         self.positions[partition.index()] = Some(offset + records.len() as u64);
         self.buffer.extend((offset..).zip(records.iter().copied()));
         if self.buffer.len() == records.len() {
-            self.process_next(cx);
+            self.poll(cx);
         }
         if !cx.config.process_first {
             self.commit(cx);
         }
     }
 
-    fn process_next(&self, cx: &mut Context) {
-        if self.buffer.is_empty() {
-            cx.cancel_timer(Timer::Process);
-        } else {
-            cx.set_timer(Timer::Process, cx.config.work);
-        }
-    }
-
-    /// A consumer that was paused still finishes the record that it had in hand.
     pub fn on_processed(&mut self, cx: &mut Context) {
         let (offset, record) = self.buffer.remove(0);
         ran!(cx, "process", record);
         self.latest = Some((offset, record));
         self.processed += 1;
-        self.process_next(cx);
-        self.check_session(cx);
+        self.poll(cx);
         self.fetch(record.key.partition(), cx);
     }
 
@@ -205,14 +214,20 @@ impl Consumer {
         })
     }
 
+    /// Repeats even unchanged offsets, because the last commit might have been lost.
     pub fn commit(&mut self, cx: &mut Context) {
-        self.check_session(cx);
         let offsets = self.progress(cx);
-        if !self.is_joining() && offsets != self.last_commit {
-            let partitions = || Value::list(partitions_in(offsets));
-            ran!(cx, "commit", Value::list(offsets.into_iter().flatten()) => story::COMMITS, partitions());
-            self.last_commit = offsets;
-            cx.send(COORDINATOR, Message::OffsetCommit { generation: self.generation, offsets });
+        if !self.is_joining() && self.owned().next().is_some() {
+            let is_news = std::mem::replace(&mut self.last_commit, offsets) != offsets;
+            ran!(cx, "commit", Value::list(offsets.into_iter().flatten()));
+            if is_news {
+                narrate!(cx, story::COMMITS, Value::list(self.owned()));
+            }
+            let member = member_id(cx);
+            cx.send(
+                COORDINATOR,
+                Message::OffsetCommit { member, generation: self.generation, offsets, is_news },
+            );
         }
         cx.set_timer(Timer::Commit, cx.config.commit);
     }

@@ -4,13 +4,23 @@ use super::topic::{Leadership, Partition};
 use super::{BROKERS, Context, Message, Timer, story};
 use netsplit_sim::{NodeId, ran};
 
+/// Kafka looks for misplaced leaders every five minutes, which is about this many of a consumer's session timeouts.
+const BALANCE_SESSIONS: u64 = 7;
+
 pub fn start(cx: &mut Context) {
     for broker in BROKERS {
-        cx.set_timer(Timer::Session(broker), cx.config.session);
+        cx.set_timer(Timer::Broker(broker), cx.config.session);
+    }
+    cx.set_timer(Timer::Balance, BALANCE_SESSIONS * cx.config.session);
+}
+
+fn tell_brokers(cx: &mut Context) {
+    for broker in BROKERS {
+        send_metadata(broker, cx);
     }
 }
 
-pub fn send_metadata(to: NodeId, cx: &mut Context) {
+fn send_metadata(to: NodeId, cx: &mut Context) {
     cx.send(to, Message::Metadata(cx.disk.metadata.clone()));
 }
 
@@ -25,7 +35,7 @@ pub fn on_report(
         on_silence(broker, cx);
         cx.send(broker, Message::Registered);
     }
-    cx.set_timer(Timer::Session(broker), cx.config.session);
+    cx.set_timer(Timer::Broker(broker), cx.config.session);
     cx.disk.metadata.silent.retain(|other| *other != broker);
     for (partition, proposal) in proposals {
         let role = &mut cx.disk.metadata.partitions[partition.index()];
@@ -61,6 +71,23 @@ fn elect_leaders(cx: &mut Context) {
         if let Some(&leader) = isr.first().filter(|_| metadata.silent.contains(&old)) {
             *role = Leadership { epoch: role.epoch + 1, leader, isr };
             ran!(cx, "elect", partition, leader => story::MOVES, old, partition, leader);
+            tell_brokers(cx);
         }
     }
+}
+
+/// Gives each partition back to its first leader, once that is in sync again.
+pub fn restore_leaders(cx: &mut Context) {
+    for (partition, preferred) in Partition::ALL.into_iter().zip(BROKERS) {
+        let metadata = &mut cx.disk.metadata;
+        let role = &mut metadata.partitions[partition.index()];
+        if role.leader != preferred && role.isr.contains(&preferred) && !metadata.silent.contains(&preferred)
+        {
+            role.leader = preferred;
+            role.epoch += 1;
+            ran!(cx, "restore", partition, preferred => story::RESTORES, partition, preferred);
+            tell_brokers(cx);
+        }
+    }
+    cx.set_timer(Timer::Balance, BALANCE_SESSIONS * cx.config.session);
 }

@@ -1,4 +1,4 @@
-use super::topic::{Leadership, Metadata, Offsets, Partition, Record};
+use super::topic::{Leadership, MemberId, Metadata, Offsets, Partition, Record};
 use netsplit_sim::SharedVec;
 use serde::Serialize;
 
@@ -6,16 +6,25 @@ use serde::Serialize;
 pub enum Message {
     Produce(Record),
     Stored(Record),
+    /// `epoch` is the latest that the consumer knows of.
     Fetch {
         partition: Partition,
+        epoch: u32,
         offset: u64,
     },
     Records {
         offset: u64,
         records: Vec<Record>,
     },
+    /// The log ends before the requested `offset`, so records have been lost.
+    OffsetOutOfRange {
+        partition: Partition,
+        offset: u64,
+        end: u64,
+    },
 
     Heartbeat {
+        member: MemberId,
         generation: u32,
     },
     /// The reply to a heartbeat or a join that has to wait.
@@ -26,6 +35,7 @@ pub enum Message {
     },
     /// A consumer commits its `offsets`, and asks for an assignment. It keeps the partitions that are `true`.
     JoinGroup {
+        member: MemberId,
         id: u32,
         generation: u32,
         offsets: Offsets,
@@ -36,10 +46,13 @@ pub enum Message {
         id: u32,
         generation: u32,
         offsets: Offsets,
+        metadata: Metadata,
     },
     OffsetCommit {
+        member: MemberId,
         generation: u32,
         offsets: Offsets,
+        is_news: bool,
     },
 
     /// A broker's heartbeat, with the changes that it proposes to the partitions that it leads.
@@ -63,8 +76,9 @@ pub enum Message {
     },
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize)]
 pub enum Standing {
+    #[default]
     Member,
     RebalanceInProgress,
     UnknownMember,

@@ -4,7 +4,7 @@
 //! |---|---|
 //! | Kreps, Narkhede and Rao 2011, *Kafka*, §3.1: partitions and offsets; §3.2: keys | `broker`, `producer` |
 //! | the same, §3.2: groups and rebalancing; §3.3: at-least-once delivery | `consumer`, `coordinator` |
-//! | KIP-429: cooperative rebalancing | `consumer`, `coordinator` |
+//! | KIP-429: cooperative rebalancing; KIP-345: static membership | `consumer`, `coordinator` |
 //!
 //! `broker` and `controller` replicate just enough for a partition to outlive its broker. The lab `isr` is about that.
 
@@ -30,7 +30,7 @@ use netsplit_sim::{LinkKind, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
 use producer::Producer;
 use serde::Serialize;
-use topic::{Group, Key, Metadata, PerPartition};
+use topic::{Group, Key, MemberId, Metadata, PerPartition};
 
 const BROKERS: [NodeId; 3] = [NodeId(0), NodeId(1), NodeId(2)];
 /// This node is both the groups' coordinator and the cluster's controller.
@@ -58,8 +58,8 @@ pub struct Disk {
     groups: [GroupState; 2],
     /// How many records the producer has created for each key.
     sent: [u32; Key::COUNT],
-    /// Whether a broker or a consumer has booted before.
-    has_booted: bool,
+    /// How often a broker or a consumer has booted.
+    boots: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,8 +73,12 @@ pub enum Kind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Heartbeat,
-    /// A broker's or a consumer's session expires.
-    Session(NodeId),
+    /// A broker's session expires.
+    Broker(NodeId),
+    /// A consumer's session expires.
+    Member(MemberId),
+    /// The controller returns partitions to their preferred leaders.
+    Balance,
     Workload,
     Process,
     Commit,
@@ -127,24 +131,21 @@ impl Protocol for ConsumerGroups {
             (ConsumerGroups::Coordinator, Message::Report { has_restarted, proposals }) => {
                 controller::on_report(from, has_restarted, proposals, cx);
             }
-            (ConsumerGroups::Coordinator, Message::FindLeaders) => controller::send_metadata(from, cx),
-            (ConsumerGroups::Coordinator, message) => coordinator::on_message(from, &message, cx),
+            (ConsumerGroups::Coordinator, message) => coordinator::on_message(&message, cx),
         }
     }
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (self, timer) {
             (ConsumerGroups::Broker(broker), _) => broker.on_heartbeat(cx),
-            (ConsumerGroups::Coordinator, Timer::Session(node)) if BROKERS.contains(&node) => {
-                controller::on_silence(node, cx);
-            }
-            (ConsumerGroups::Coordinator, Timer::Session(node)) => coordinator::on_silence(node, cx),
+            (ConsumerGroups::Coordinator, Timer::Broker(broker)) => controller::on_silence(broker, cx),
+            (ConsumerGroups::Coordinator, Timer::Member(member)) => coordinator::on_silence(member, cx),
+            (ConsumerGroups::Coordinator, _) => controller::restore_leaders(cx),
             (ConsumerGroups::Producer(producer), Timer::Workload) => producer.on_workload(cx),
             (ConsumerGroups::Producer(producer), _) => producer.retry(cx),
             (ConsumerGroups::Consumer(consumer), Timer::Process) => consumer.on_processed(cx),
             (ConsumerGroups::Consumer(consumer), Timer::Commit) => consumer.commit(cx),
             (ConsumerGroups::Consumer(consumer), _) => consumer.on_heartbeat(cx),
-            (ConsumerGroups::Coordinator, _) => {}
         }
     }
 
@@ -154,9 +155,16 @@ impl Protocol for ConsumerGroups {
         }
     }
 
-    /// The records' numbers only tell them apart on the stage, so they never repeat.
+    /// A consumer tries to reach the coordinator again before its next heartbeat would be due.
+    fn on_disconnect(&mut self, peer: NodeId, cx: &mut Context) {
+        if matches!(self, ConsumerGroups::Consumer(_)) && peer == COORDINATOR {
+            cx.set_timer(Timer::Heartbeat, cx.config.heartbeat() / 2);
+        }
+    }
+
+    /// Only a broker has anything to lose. Kafka replicates the offsets and the metadata, and the counters only keep
+    /// records and members apart.
     fn finish_wipe(new: &mut Disk, old: Disk) {
-        new.sent = old.sent;
-        new.has_booted = true;
+        *new = Disk { replicas: PerPartition::default(), ..old };
     }
 }

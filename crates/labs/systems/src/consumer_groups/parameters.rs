@@ -25,6 +25,9 @@ netsplit_sim::config! {
         rebalancing: Rebalancing = Rebalancing::Eager, restart, "Rebalancing",
             "In an eager rebalance, every consumer stops and gives up its partitions. In a cooperative one, only \
             the partitions that move are given up.";
+        static_membership: bool = false, restart, "Static membership",
+            "A consumer keeps its identity when it restarts. If it's back within the session timeout, it gets its \
+            partitions back without a rebalance.";
         process_first: bool = true, rule, "Process before committing",
             "A consumer commits only the records that it has processed. With this rule off, it commits records \
             as soon as it has fetched them, so a crash can skip some.";

@@ -1,7 +1,7 @@
 //! The producer. It has one record under way for each partition, so the records of a key stay in order.
 
 use super::topic::{Key, Metadata, Partition, PerPartition, Record};
-use super::{COORDINATOR, Context, Message, Timer, story};
+use super::{BROKERS, Context, Message, Timer, story};
 use netsplit_kit::client::{is_due, set_wake_timer};
 use netsplit_sim::{Outcome, ran};
 use netsplit_text::msg;
@@ -58,11 +58,17 @@ impl Producer {
 
     /// Repeats each record that has waited since the last call. Its partition might have moved.
     pub fn retry(&mut self, cx: &mut Context) {
+        let mut is_stuck = false;
         for partition in Partition::ALL {
             let first = self.queues[partition.index()].first().copied();
             if std::mem::replace(&mut self.waiting[partition.index()], first) == first && first.is_some() {
-                cx.send(COORDINATOR, Message::FindLeaders);
+                is_stuck = true;
                 self.send(partition, cx);
+            }
+        }
+        if is_stuck {
+            for broker in BROKERS {
+                cx.send(broker, Message::FindLeaders);
             }
         }
         cx.set_timer(Timer::Heartbeat, cx.config.heartbeat());
@@ -70,7 +76,15 @@ impl Producer {
 
     pub fn on_message(&mut self, message: Message, cx: &mut Context) {
         match message {
-            Message::Metadata(metadata) => self.metadata = metadata,
+            Message::Metadata(metadata) => {
+                let before = Partition::ALL.map(|partition| self.metadata.leader(partition));
+                self.metadata.update(metadata);
+                for partition in Partition::ALL {
+                    if self.metadata.leader(partition) != before[partition.index()] {
+                        self.send(partition, cx);
+                    }
+                }
+            }
             Message::Stored(record)
                 if self.queues[record.key.partition().index()].first() == Some(&record) =>
             {

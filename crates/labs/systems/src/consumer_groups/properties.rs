@@ -14,6 +14,8 @@ netsplit_sim::properties! {
 pub struct Monitors {
     /// For each group and partition, the offset after the furthest record that has been processed, and that record.
     pub furthest: [PerPartition<(u64, Option<Record>)>; 2],
+    /// When each group last got further in each partition, in µs.
+    pub advanced_at: [PerPartition<Micros>; 2],
     committed: [PerPartition<u64>; 2],
     /// How many records each running consumer has processed, and whether the latest was a repeat.
     pub processed: SortedMap<NodeId, (u64, bool)>,
@@ -30,7 +32,7 @@ impl Properties for ConsumerGroups {
                 let is_new =
                     monitors.processed.get(&node).is_none_or(|(count, _)| *count != consumer.processed);
                 if let Some((offset, record)) = consumer.latest.filter(|_| is_new) {
-                    let is_repeat = monitors.on_processed(node, offset, record, report);
+                    let is_repeat = monitors.on_processed(node, offset, record, seen.when.at, report);
                     monitors.processed.insert(node, (consumer.processed, is_repeat));
                 }
             }
@@ -40,7 +42,7 @@ impl Properties for ConsumerGroups {
     }
 
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
-        run.assume_disks_survive(&["broker", "coordinator"]);
+        run.assume_disks_survive(&["broker"]);
     }
 }
 
@@ -51,11 +53,13 @@ impl Monitors {
         consumer: NodeId,
         offset: u64,
         record: Record,
+        now: Micros,
         report: &mut PropertyReport,
     ) -> bool {
         let partition = record.key.partition();
         let furthest = &mut self.furthest[Group::of(consumer) as usize][partition.index()];
-        if offset < furthest.0 {
+        // A log that has lost records uses their offsets again.
+        if offset < furthest.0 && furthest.1.is_some_and(|it| record.sequence <= it.sequence) {
             report.add_story_line(sentence!(story::TWICE, consumer, record));
             return true;
         }
@@ -68,6 +72,7 @@ impl Monitors {
             );
         }
         *furthest = (offset + 1, Some(record));
+        self.advanced_at[Group::of(consumer) as usize][partition.index()] = now;
         false
     }
 

@@ -95,9 +95,25 @@ impl Default for Metadata {
 }
 
 impl Metadata {
+    /// Adopts whatever is newer in a broker's view.
+    pub fn update(&mut self, other: Metadata) {
+        for (known, heard) in self.partitions.iter_mut().zip(other.partitions) {
+            if heard.epoch > known.epoch {
+                *known = heard;
+            }
+        }
+    }
+
     pub fn leader(&self, partition: Partition) -> NodeId {
         self.partitions[partition.index()].leader
     }
+}
+
+/// A member of a group. A consumer that restarts is a new member, unless its membership is static.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize)]
+pub struct MemberId {
+    pub consumer: NodeId,
+    pub restarts: u32,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

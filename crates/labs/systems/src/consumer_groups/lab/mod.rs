@@ -17,6 +17,7 @@ pub static CODE: LabCode = LabCode {
         clusters: &[
             &[param::session.ms(300), param::commit.ms(200), param::work.ms(200)],
             &[param::rebalancing.is(Rebalancing::Cooperative), param::session.ms(300), param::commit.ms(200)],
+            &[param::static_membership.on(), param::commit.ms(200)],
             &[],
         ],
         length: 4_000 * MS,

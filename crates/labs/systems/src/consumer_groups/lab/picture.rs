@@ -1,6 +1,6 @@
 //! The topic's three logs, each beside its broker, with an arrow to the consumer that reads it.
 
-use crate::consumer_groups::topic::{self, Partition, Record};
+use crate::consumer_groups::topic::{self, MemberId, Partition, Record};
 use crate::consumer_groups::{AUDITOR, BROKERS, COORDINATOR, ConsumerGroups, Message, PRODUCER, Timer};
 use netsplit_sim::prelude::*;
 use netsplit_sim::{
@@ -52,6 +52,11 @@ pub fn picture(world: &World) -> Picture {
 
 pub fn leader(world: &World, partition: Partition) -> NodeId {
     world.node(COORDINATOR).disk.metadata.leader(partition)
+}
+
+/// Whether a member's consumer has since restarted as another member.
+pub fn is_former(world: &World, member: MemberId) -> bool {
+    !world.config.static_membership && member.restarts + 1 < world.node(member.consumer).disk.boots
 }
 
 fn record_cell(offset: u64, record: Record) -> Cell {
@@ -107,12 +112,16 @@ fn coordinator(world: &World) -> Card {
     let is_silent = |node: NodeId| {
         world.nodes[node.index()].health != Health::Up || world.network.blocks(node, COORDINATOR)
     };
+    let is_worrying = |timer: &Timer| match *timer {
+        Timer::Broker(broker) => is_silent(broker),
+        Timer::Member(member) => is_silent(member.consumer) || is_former(world, member),
+        _ => false,
+    };
     Card {
         icon: Icon::Gear,
         status: String::new(),
         width: 128,
-        timeout: world
-            .first_countdown(COORDINATOR, |timer| matches!(timer, Timer::Session(node) if is_silent(*node))),
+        timeout: world.first_countdown(COORDINATOR, is_worrying),
         parts: topic::Group::ALL.map(row).into(),
         ..world.card(COORDINATOR)
     }
@@ -142,7 +151,10 @@ pub fn payload(message: &Message, from: NodeId, to: NodeId, world: &World) -> Op
     let (records, route) = match message {
         Message::Produce(record) => (std::slice::from_ref(record), (from.into(), log_of(record))),
         Message::Records { records, .. } => (&records[..], (log_of(records.first()?), to.into())),
-        Message::JoinGroup { .. } | Message::Assignment { .. } | Message::OffsetCommit { .. } => return None,
+        Message::JoinGroup { .. }
+        | Message::Assignment { .. }
+        | Message::OffsetCommit { is_news: true, .. }
+        | Message::OffsetOutOfRange { .. } => return None,
         _ => return Some(PayloadContent::Hidden.into()),
     };
     Some(Payload { content: PayloadContent::Cells(records.iter().map(loose).collect()), route: Some(route) })

@@ -1,7 +1,7 @@
 //! Says whether both groups get to process each partition's new records.
 
-use super::picture::leader;
-use crate::consumer_groups::topic::{Group, Key, PARTITIONS, Partition};
+use super::picture::{is_former, leader};
+use crate::consumer_groups::topic::{Group, Key, PARTITIONS, Partition, Record};
 use crate::consumer_groups::{BROKERS, COORDINATOR, Config, ConsumerGroups, Kind, PRODUCER};
 use netsplit_kit::reach::can_talk;
 use netsplit_kit::script::run_command;
@@ -65,7 +65,13 @@ fn request(world: &World, need: Need) -> Request {
 fn progress(world: &World, attempt: &Attempt) -> Progress {
     let (group, partition) = subject(attempt.need);
     let (_, furthest) = world.monitors.furthest[group as usize][partition.index()];
-    Progress::served_if(furthest.is_some_and(|record| u64::from(record.sequence) >= attempt.mark))
+    let is_new = |record: Record| u64::from(record.sequence) >= attempt.mark;
+    // Behind a growing backlog, a new record has to wait for ever longer, although the group is at work.
+    let log = &world.node(leader(world, partition)).disk.replicas[partition.index()].log;
+    let is_in_line = is_overloaded(world, Group::Audit)
+        && log.last().copied().is_some_and(is_new)
+        && world.monitors.advanced_at[group as usize][partition.index()] > attempt.since;
+    Progress::served_if(furthest.is_some_and(is_new) || is_in_line)
 }
 
 fn timing(world: &World) -> Timing {
@@ -76,17 +82,34 @@ fn timing(world: &World) -> Timing {
     }
 }
 
-/// Whether records arrive faster than the second group's only consumer can process them.
-fn is_overloaded(config: &Config) -> bool {
-    config.rate * config.work >= 100 * 1_000_000
+/// Whether records arrive faster than a group's busiest consumer can process them. If any group is overloaded, the one
+/// named audit is, because its only consumer reads every partition.
+fn is_overloaded(world: &World, group: Group) -> bool {
+    let config = world.config;
+    let members = group.consumers(config).filter(|node| world.is_up(*node)).count();
+    let share = PARTITIONS.div_ceil(members.max(1)) as u64;
+    share * config.rate * config.work >= PARTITIONS as u64 * 100 * 1_000_000
+}
+
+/// Whether a group is rebalancing, or has an owner that the coordinator doesn't hear from.
+fn needs_rebalance(world: &World) -> bool {
+    let groups = &world.node(COORDINATOR).disk.groups;
+    let mut owners = groups.iter().flat_map(|group| group.owners).flatten();
+    groups.iter().any(|group| group.is_rebalancing)
+        || owners.any(|owner| !world.are_connected(owner.consumer, COORDINATOR) || is_former(world, owner))
+}
+
+/// Whether a consumer still reads its partitions, although it can't reach the coordinator.
+fn has_stray_consumer(world: &World) -> bool {
+    world.running(Kind::Consumer).any(|node| {
+        matches!(world.node(node).state, Some(ConsumerGroups::Consumer(it)) if it.owned().next().is_some())
+            && !world.are_connected(node, COORDINATOR)
+            && BROKERS.iter().any(|broker| world.are_connected(node, *broker))
+    })
 }
 
 fn condition(world: &World) -> Condition {
-    let groups = &world.node(COORDINATOR).disk.groups;
-    let is_rebalancing = groups.iter().any(|group| group.is_rebalancing);
-    let mut owners = groups.iter().flat_map(|group| group.owners).flatten();
-    let has_silent_owner = owners.any(|owner| !world.are_connected(owner, COORDINATOR));
-    if is_rebalancing || has_silent_owner || is_overloaded(world.config) {
+    if needs_rebalance(world) || has_stray_consumer(world) || is_overloaded(world, Group::Audit) {
         Condition::Impaired
     } else {
         Condition::Normal
@@ -94,7 +117,7 @@ fn condition(world: &World) -> Condition {
 }
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
-    (kind == Kind::Coordinator).then(|| t!("Without it, consumers lose their partitions."))
+    (kind == Kind::Coordinator).then(|| t!("Without it, no partition can change hands."))
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
@@ -120,14 +143,26 @@ fn describe(world: &World, observation: &Observation) -> Description {
             t!("Records for {partitions} are stuck.", partitions = names_in_words(&unread)),
             "",
         ),
-        (Partial, _) if is_overloaded(world.config) => Description::new(
+        (Partial, _) if !world.is_up(COORDINATOR) => Description::new(
+            t!("Consumers read on, but can't commit."),
+            t!("In Kafka, another broker would become the coordinator."),
+        ),
+        (Partial, _) if has_stray_consumer(world) => Description::new(
+            t!("Records will be processed twice."),
+            t!("A consumer reads on, but can't commit."),
+        ),
+        (Partial | Recovering, _) if is_overloaded(world, Group::Shipping) => Description::new(
+            t!("Both groups fall behind."),
+            t!("Records arrive faster than the consumers process them."),
+        ),
+        (Partial | Recovering, _) if is_overloaded(world, Group::Audit) => Description::new(
             t!("The group {name} falls behind.", name = Group::Audit.name()),
             t!("One consumer can't keep up with the whole topic."),
         ),
         (Recovering, _) if is_moving => {
             Description::new(t!("Recovering."), t!("Another broker will lead the partition."))
         }
-        (Recovering, _) if condition(world) == Condition::Impaired => {
+        (Recovering, _) if needs_rebalance(world) => {
             Description::new(t!("Recovering."), t!("A rebalance will give each partition a consumer."))
         }
         (Working, _) if idle > 0 => Description::new(

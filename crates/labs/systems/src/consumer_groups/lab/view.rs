@@ -24,7 +24,8 @@ impl ProtocolView for ConsumerGroups {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::Heartbeat => msg!("heartbeat"),
-            Timer::Session(_) => msg!("session timeout"),
+            Timer::Broker(_) | Timer::Member(_) => msg!("session timeout"),
+            Timer::Balance => msg!("next check"),
             Timer::Workload => msg!("next record"),
             Timer::Process => msg!("own work"),
             Timer::Commit => msg!("next commit"),
@@ -62,7 +63,11 @@ impl ProtocolView for ConsumerGroups {
                 out.add_disk_field(msg!("generation"), shipping.generation);
                 out.add_disk_field(
                     msg!("owners"),
-                    Value::map(Partition::ALL.into_iter().zip(shipping.owners)),
+                    Value::map(
+                        Partition::ALL
+                            .into_iter()
+                            .zip(shipping.owners.map(|owner| owner.map(|it| it.consumer))),
+                    ),
                 );
                 for (group, state) in Group::ALL.into_iter().zip(&node.disk.groups) {
                     out.add_disk_field(group.name(), offsets(state.committed.map(Some)));
@@ -110,11 +115,13 @@ messages! {
     for Message;
     Message::Produce(record) => request("Produce", Tone::Client), fields: [msg!("record") => record];
     Message::Stored(record) => reply(label!("Stored"), Tone::Good).routine(), fields: [msg!("record") => record];
-    Message::Fetch { partition, offset } => request(label!("Fetch"), Tone::Good).routine(),
+    Message::Fetch { partition, offset, .. } => request(label!("Fetch"), Tone::Good).routine(),
+        fields: [msg!("partition") => partition, msg!("offset") => offset];
+    Message::OffsetOutOfRange { partition, offset, .. } => rejection("OffsetOutOfRange", Tone::Bad),
         fields: [msg!("partition") => partition, msg!("offset") => offset];
     Message::Records { offset, records } => reply(label!("Records"), Tone::Good),
         fields: [msg!("offset") => offset, msg!("records") => Value::list(records)];
-    Message::Heartbeat { generation } => request(label!("Heartbeat"), Tone::Follow).routine(),
+    Message::Heartbeat { generation, .. } => request(label!("Heartbeat"), Tone::Follow).routine(),
         fields: [msg!("generation") => generation];
     Message::Standing { standing, .. } => reply(label!("Heartbeat reply"), Tone::Follow).routine(),
         fields: ["error" => (*standing != Standing::Member).then(|| format!("{standing:?}"))];
@@ -122,7 +129,8 @@ messages! {
         fields: [msg!("generation") => generation, msg!("offsets") => offsets(*own)];
     Message::Assignment { generation, offsets: own, .. } => reply(label!("Assignment"), Tone::Lead),
         fields: [msg!("generation") => generation, msg!("offsets") => offsets(*own)];
-    Message::OffsetCommit { generation, offsets: own } => request("OffsetCommit", Tone::Lead),
+    Message::OffsetCommit { generation, offsets: own, is_news, .. } =>
+        request("OffsetCommit", Tone::Lead).routine_if(!is_news),
         fields: [msg!("generation") => generation, msg!("offsets") => offsets(*own)];
     Message::Report { .. } => request(label!("Heartbeat"), Tone::Follow).routine();
     Message::FindLeaders => request("Metadata", Tone::Follow).routine();

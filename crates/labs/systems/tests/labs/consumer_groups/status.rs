@@ -28,13 +28,22 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         return Experience::default();
     }
     let frame = world.frame();
-    let is_cut_off =
-        |node| frame.cuts.iter().any(|cut| cut.blocks(node, COORDINATOR) || cut.blocks(COORDINATOR, node));
+    let are_apart =
+        |one, other| frame.cuts.iter().any(|cut| cut.blocks(one, other) || cut.blocks(other, one));
+    let is_cut_off = |node| are_apart(node, COORDINATOR);
     let is_joining =
         |node: &NodeId| frame.nodes[node.index()].glyph.role.id() == "joining" && !is_cut_off(*node);
-    let is_stranded =
-        |node: &NodeId| is_cut_off(*node) && (0..3).any(|it| offset(world, *node, "position", it).is_some());
-    let was_impaired = running(world, "consumer").iter().any(|node| is_joining(node) || is_stranded(node));
+    let is_owner = |node: NodeId| {
+        let Some(Value::Map(owners)) = field_value(world, COORDINATOR, "owners") else { return false };
+        owners.iter().any(|(_, owner)| *owner == Value::from(node))
+    };
+    let is_reading = |node: NodeId| {
+        (0..3).any(|it| offset(world, node, "position", it).is_some())
+            && running(world, "broker").iter().any(|broker| !are_apart(node, *broker))
+    };
+    let is_stranded = |node: &NodeId| is_cut_off(*node) && (is_owner(*node) || is_reading(*node));
+    let was_impaired = responsive(world, "coordinator").is_empty()
+        || running(world, "consumer").iter().any(|node| is_joining(node) || is_stranded(node));
     let mut awaited = Vec::new();
     for (partition, key) in ["u", "v", "w"].into_iter().enumerate() {
         let end =
