@@ -5,4 +5,5 @@ pub mod consumer_groups;
 pub mod dns;
 pub mod kubernetes;
 pub mod spark;
+mod unattended;
 pub mod web_search;

@@ -36,6 +36,7 @@ impl Edge {
         match *message {
             Message::Get { id, segment } => self.on_get(from, id, segment, cx),
             Message::Content { id, revision, max_age, .. } => self.on_content(id, revision, max_age, cx),
+            Message::NotFound { id } => self.on_not_found(id, cx),
             Message::Purge { revision } => on_purge(revision, cx),
             Message::Probe { sent } => cx.send(from, Message::Alive { sent }),
             _ => {}
@@ -91,6 +92,15 @@ impl Edge {
         ran!(cx, "store");
         cx.disk.cache.insert(segment, stored);
         serve(&waiting, segment, stored, cx);
+        self.set_timer(cx);
+    }
+
+    fn on_not_found(&mut self, id: u32, cx: &mut Context) {
+        for fetch in self.fetches.extract_if(.., |fetch| fetch.id == id) {
+            for (viewer, id) in fetch.waiting {
+                cx.send(viewer, Message::NotFound { id });
+            }
+        }
         self.set_timer(cx);
     }
 

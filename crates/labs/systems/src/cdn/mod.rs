@@ -20,6 +20,7 @@ mod viewer;
 
 pub use parameters::{Config, param};
 
+use crate::unattended;
 use edge::{Cache, Edge};
 use netsplit_sim::{DelayDistribution, DelayRule, MS, Micros, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;
@@ -57,6 +58,8 @@ pub enum Cdn {
 pub struct Disk {
     /// At the origin, how often the first video has been replaced. At an edge, the latest purge that it has applied.
     updates: u32,
+    /// The origin's videos.
+    videos: Vec<Video>,
     cache: Cache,
 }
 
@@ -83,6 +86,9 @@ pub enum Message {
     GatewayTimeout {
         id: u32,
     },
+    NotFound {
+        id: u32,
+    },
     Purge {
         revision: u32,
     },
@@ -102,6 +108,7 @@ pub enum Message {
 pub enum Timer {
     Playback,
     Request,
+    Unattended,
     /// The edge checks which of its fetches are overdue.
     Fetch,
     Purge,
@@ -126,7 +133,8 @@ impl Protocol for Cdn {
     const TIMEOUTS: Timeouts = &[&[param::timeout]];
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
-        let origin = NodeSpec::side("origin", Kind::Origin, noun!("origin"));
+        let mut origin = NodeSpec::side("origin", Kind::Origin, noun!("origin"));
+        origin.disk = Disk { videos: Video::ALL.into(), ..Disk::default() };
         let edges =
             ["london", "newyork", "tokyo"].map(|name| NodeSpec::side(name, Kind::Edge, noun!("edge")));
         let viewers = ["ann", "ben", "cleo"].map(|name| NodeSpec::side(name, Kind::Viewer, noun!("viewer")));
@@ -154,7 +162,16 @@ impl Protocol for Cdn {
         match kind {
             Kind::Origin => Cdn::Origin(Origin::start(cx)),
             Kind::Edge => Cdn::Edge(Edge::default()),
-            Kind::Viewer => Cdn::Viewer(Viewer::default()),
+            Kind::Viewer => {
+                // The viewers start one after another.
+                let turn = u64::from(cx.me.0 - VIEWERS[0].0);
+                unattended::wait_for_command(
+                    cx.config.pause + turn * cx.config.pause / 10,
+                    Timer::Unattended,
+                    cx,
+                );
+                Cdn::Viewer(Viewer::default())
+            }
         }
     }
 
@@ -171,15 +188,30 @@ impl Protocol for Cdn {
             Cdn::Origin(origin) => origin.send_purges(cx),
             Cdn::Edge(edge) => edge.on_timeout(cx),
             Cdn::Viewer(viewer) if timer == Timer::Playback => viewer.on_segment_played(cx),
+            Cdn::Viewer(viewer) if timer == Timer::Unattended => {
+                if viewer.is_idle() {
+                    viewer.watch(Video::A, cx);
+                }
+                unattended::carry_on(Timer::Unattended, cx);
+            }
             Cdn::Viewer(viewer) => viewer.on_timeout(cx),
         }
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (self, command) {
-            (Cdn::Viewer(viewer), Command::Watch(video)) => viewer.watch(video, cx),
+            (Cdn::Viewer(viewer), Command::Watch(video)) => {
+                viewer.watch(video, cx);
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+            }
             (Cdn::Origin(origin), Command::Update) => origin.update(cx),
             _ => {}
         }
+    }
+
+    /// The origin loses its videos, but their owner knows which version comes next.
+    fn finish_wipe(new: &mut Disk, old: Disk) {
+        let is_origin = !new.videos.is_empty();
+        *new = Disk { updates: if is_origin { old.updates } else { 0 }, ..Disk::default() };
     }
 }

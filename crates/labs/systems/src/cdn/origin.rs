@@ -1,6 +1,6 @@
 //! The origin, which has every video and is far from everybody.
 
-use super::{Context, EDGES, Message, Timer, story};
+use super::{Context, EDGES, Message, Timer, Video, story};
 use netsplit_sim::{NodeId, Value, ran};
 use serde::Serialize;
 
@@ -26,6 +26,10 @@ impl Origin {
         match *message {
             Message::Get { id, segment } => {
                 self.requests += 1;
+                if !cx.disk.videos.contains(&segment.video) {
+                    ran!(cx, "not-found" => story::NOT_FOUND, segment);
+                    return cx.send(edge, Message::NotFound { id });
+                }
                 let revision = segment.video.revision(cx.disk.updates);
                 ran!(cx, "serve", segment);
                 cx.send(edge, Message::Content { id, segment, revision, max_age: cx.config.max_age });
@@ -45,6 +49,9 @@ impl Origin {
 
     pub fn update(&mut self, cx: &mut Context) {
         cx.disk.updates += 1;
+        if !cx.disk.videos.contains(&Video::A) {
+            cx.disk.videos.push(Video::A);
+        }
         ran!(cx, "update", cx.disk.updates + 1 => story::UPDATES, cx.disk.updates + 1);
         self.purge(cx);
     }

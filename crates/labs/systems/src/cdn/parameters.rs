@@ -13,6 +13,8 @@ netsplit_sim::config! {
             "While an edge is fetching a segment, other requests for it wait for the same response.";
         stale_if_error: bool = false, live, "Serve stale on error",
             "If the origin doesn't reply, an edge serves its expired copy instead of an error (RFC 5861).";
+        pause: u64 = 10_000_000, 0..=60_000_000, Unit::Ms, restart, "Wait for commands",
+            "A client that gets no command for this long keeps making requests by itself. At 0, it never does.";
         confirm: bool = true, rule, "Confirm each purge",
             "The origin repeats a purge until every edge has acknowledged it. With this rule off, an edge that \
             misses the purge keeps serving the old video.";

@@ -40,9 +40,9 @@ impl Properties for Cdn {
         }
     }
 
-    /// An edge that loses its disk forgets the latest purge, and the origin its latest video.
+    /// An edge that loses its disk forgets the latest purge.
     fn check_assumptions(run: &mut Assumptions, _: &Monitors, _: &[NodeState<Self>], _: &Config) {
-        run.assume_disks_survive(&["origin", "edge"]);
+        run.assume_disks_survive(&["edge"]);
     }
 }
 

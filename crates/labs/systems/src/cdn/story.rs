@@ -11,6 +11,7 @@ netsplit_sim::story! {
     ENDS "cdn.ends" "{0} has watched video {1} without a stall." => "video watched";
     ENDS_LATE "cdn.ends-late" "{0} has watched video {1}, but it stalled along the way.";
     TIMES_OUT "cdn.times-out" "{0} gets no reply from the origin, so the request for {1} fails." => "miss failed";
+    NOT_FOUND "cdn.not-found" "{0} has lost segment {1}, and replies with error 404.";
     SERVES_STALE "cdn.serves-stale" "{0} gets no reply from the origin, and serves its expired copy of {1}."
         => "stale copy served";
     GIVES_UP "cdn.gives-up" "{0} can't get segment {1}, and gives up." => "video failed";

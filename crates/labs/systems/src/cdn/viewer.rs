@@ -6,6 +6,11 @@ use netsplit_sim::{Micros, NodeId, Outcome, Value, narrate, ran};
 use netsplit_text::msg;
 use serde::Serialize;
 
+/// How often a player asks for the first segment before it gives up. That is enough to try every edge.
+const FIRST_ATTEMPTS: u8 = EDGES.len() as u8;
+/// Once a video has begun, the player is more patient.
+const LATER_ATTEMPTS: u8 = 10;
+
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Viewer {
     /// The place of the viewer's edge in [`edges_near`].
@@ -26,8 +31,8 @@ pub struct Playback {
     pub played: u8,
     /// The ID of the open request.
     request: Option<u32>,
-    /// How many edges have left that request unanswered.
-    timeouts: u8,
+    /// How many requests for the next segment have failed.
+    failures: u8,
     has_stalled: bool,
     pub has_failed: bool,
 }
@@ -74,7 +79,7 @@ impl Viewer {
             received: Vec::new(),
             played: 0,
             request: None,
-            timeouts: 0,
+            failures: 0,
             has_stalled: false,
             has_failed: false,
         });
@@ -107,7 +112,15 @@ impl Viewer {
         match *message {
             Message::Content { id, revision, .. } if Some(id) == request => self.on_content(revision, cx),
             Message::GatewayTimeout { id } if Some(id) == request => {
-                self.give_up(Outcome::Fail(msg!("no reply from the origin").to_owned()), cx);
+                if self.can_retry() {
+                    ran!(cx, "retry");
+                    self.fill_buffer(cx);
+                } else {
+                    self.give_up(Outcome::Fail(msg!("no reply from the origin").to_owned()), cx);
+                }
+            }
+            Message::NotFound { id } if Some(id) == request => {
+                self.give_up(Outcome::Fail(msg!("no such video").to_owned()), cx);
             }
             Message::Alive { sent } if self.rank > 0 && cx.now < sent + edge_timeout(cx.config) => {
                 ran!(cx, "return" => story::RETURNS, from);
@@ -127,7 +140,7 @@ impl Viewer {
         }
         playback.received.push(revision);
         playback.request = None;
-        playback.timeouts = 0;
+        playback.failures = 0;
         ran!(cx, "buffer", u32::from(playback.buffered()));
         cx.cancel_timer(Timer::Request);
         if !playback.is_downloading() {
@@ -151,14 +164,19 @@ impl Viewer {
         self.fill_buffer(cx);
     }
 
-    /// Moves to the next nearest edge, until it has tried them all.
+    /// Counts the open request as failed, and returns whether the player has an attempt left.
+    fn can_retry(&mut self) -> bool {
+        let Some(playback) = &mut self.playback else { return false };
+        playback.request = None;
+        playback.failures += 1;
+        playback.failures < if playback.received.is_empty() { FIRST_ATTEMPTS } else { LATER_ATTEMPTS }
+    }
+
+    /// Moves to the next nearest edge.
     pub fn on_timeout(&mut self, cx: &mut Context) {
         let silent = self.edge(cx.me);
-        let Some(playback) = &mut self.playback else { return };
-        playback.request = None;
-        playback.timeouts += 1;
         self.rank = (self.rank + 1) % EDGES.len() as u8;
-        if usize::from(playback.timeouts) == EDGES.len() {
+        if !self.can_retry() {
             return self.give_up(Outcome::Unknown, cx);
         }
         ran!(cx, "move", self.edge(cx.me) => story::MOVES, silent, self.edge(cx.me));

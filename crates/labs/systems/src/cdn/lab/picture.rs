@@ -52,7 +52,10 @@ fn version(revision: u32) -> String {
 fn origin(world: &World) -> Card {
     let updates = world.node(ORIGIN).disk.updates;
     let line = |video: Video| {
-        let cells = video.segments().map(|segment| cell(segment, video.revision(updates)).legend("original"));
+        let is_stored = world.node(ORIGIN).disk.videos.contains(&video);
+        let state = if is_stored { CellState::Solid } else { CellState::Lost };
+        let cells =
+            video.segments().map(|it| Cell { state, ..cell(it, video.revision(updates)) }.legend("original"));
         Part::Cells { cells: cells.collect(), lines: 1 }
     };
     let note = match world.node(ORIGIN).state {

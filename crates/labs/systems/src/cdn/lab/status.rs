@@ -90,7 +90,8 @@ fn describe(world: &World, observation: &Observation) -> Description {
     let reaches_edge = |need: &Need| EDGES.iter().any(|edge| world.are_connected(need.user, *edge));
     let are_only_misses_unmet = !observation.unmet.is_empty() && observation.unmet.iter().all(reaches_edge);
     let lacks_origin = |edge: &NodeId| world.is_up(*edge) && !world.are_connected(*edge, ORIGIN);
-    let is_origin_missed = are_only_misses_unmet && EDGES.iter().any(lacks_origin);
+    let has_lost_videos = world.node(ORIGIN).disk.videos.len() < Video::ALL.len();
+    let is_origin_missed = are_only_misses_unmet && (has_lost_videos || EDGES.iter().any(lacks_origin));
     let is_old = |edge: &NodeId| world.is_up(*edge) && outdated_revision(world, *edge).is_some();
     let old: Vec<NodeId> = EDGES.into_iter().filter(is_old).collect();
     let staleness = if old.is_empty() {
@@ -101,6 +102,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     match observation.state {
         Partial if is_origin_missed && !observation.is_network_to_blame() => {
             Description::new(t!("Only cache misses fail."), staleness)
+        }
+        Blocked if is_origin_missed && has_lost_videos => {
+            Description::new(t!("No video plays to its end."), t!("The origin has lost its videos."))
         }
         Blocked if is_origin_missed && world.config.max_age <= FORESEEN_AGE => {
             Description::new(t!("Videos fail once their copies expire."), "")

@@ -16,6 +16,7 @@ impl ProtocolView for Cdn {
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
             Timer::Playback => msg!("end of the segment"),
+            Timer::Unattended => msg!("next request"),
             Timer::Request | Timer::Fetch | Timer::Purge => msg!("no reply"),
         }
     }
@@ -88,6 +89,7 @@ messages! {
         label: segment.to_string(),
         fields: [msg!("segment") => segment, msg!("version") => revision + 1, msg!("fresh for") => Value::Time(*max_age)];
     Message::GatewayTimeout { .. } => rejection("504", Tone::Bad), label: t!("error 504");
+    Message::NotFound { .. } => rejection("404", Tone::Bad), label: t!("error 404");
     Message::Purge { revision } => request(label!("Purge"), Tone::Lead), fields: [msg!("version") => revision + 1];
     Message::Purged { revision } => reply(label!("Purged"), Tone::Good), fields: [msg!("version") => revision + 1];
     Message::Probe { .. } => request(label!("Health check"), Tone::Follow).routine();
