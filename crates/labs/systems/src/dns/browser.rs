@@ -49,9 +49,21 @@ impl Browser {
         let id = cx.begin_operation("visit", &name.full(), None);
         self.visit = Some(Visit { id, name, phase: Phase::Resolving });
         ran!(cx, "ask", name => story::ASKS, name);
-        cx.send(RESOLVER, Message::Query { id, name });
+        self.send_request(cx);
         // This leaves the resolver time for all its attempts.
         cx.set_timer(Timer::Visit, 2 * ATTEMPTS_MAX * cx.config.timeout);
+    }
+
+    /// Sends what the visit waits for, and does so again if no reply comes.
+    pub fn send_request(&self, cx: &mut Context) {
+        let Some(Visit { id, name, phase }) = self.open_visit() else { return };
+        if let Phase::Loading(address) = phase {
+            cx.send(address.0, Message::Get { id });
+            cx.set_timer(Timer::Repeat, cx.config.timeout);
+        } else {
+            cx.send(RESOLVER, Message::Query { id, name });
+            cx.set_timer(Timer::Repeat, (ATTEMPTS_MAX + 1) * cx.config.timeout);
+        }
     }
 
     pub fn on_message(&mut self, message: &Message, cx: &mut Context) {
@@ -60,8 +72,8 @@ impl Browser {
             (Message::Resolved { id, address: Some(address), .. }, Phase::Resolving) if *id == visit.id => {
                 ran!(cx, "get", *address);
                 self.visit = Some(Visit { phase: Phase::Loading(*address), ..visit });
-                cx.send(address.0, Message::Get { id: visit.id });
-                cx.set_timer(Timer::Visit, 2 * cx.config.timeout);
+                cx.set_timer(Timer::Visit, ATTEMPTS_MAX * cx.config.timeout);
+                self.send_request(cx);
             }
             (Message::Resolved { id, .. }, Phase::Resolving) if *id == visit.id => {
                 ran!(cx, "show-error" => story::NOT_FOUND, visit.name);
@@ -93,6 +105,7 @@ impl Browser {
     fn end(&mut self, visit: Visit, phase: Phase, outcome: Outcome, cx: &mut Context) {
         self.visit = Some(Visit { phase, ..visit });
         cx.cancel_timer(Timer::Visit);
+        cx.cancel_timer(Timer::Repeat);
         cx.end_operation(visit.id, outcome);
     }
 }

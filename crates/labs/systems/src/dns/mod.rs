@@ -18,6 +18,7 @@ mod zone;
 
 pub use parameters::{Config, param};
 
+use crate::unattended;
 use browser::Browser;
 use netsplit_sim::{Micros, NodeId, NodeSpec, Protocol, Timeouts, ran};
 use netsplit_text::noun;
@@ -98,6 +99,9 @@ pub enum Message {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 pub enum Timer {
     Visit,
+    /// The browser repeats its query or its request for the page.
+    Repeat,
+    Unattended,
     Query(Name),
     Expiry(Name),
     Refresh,
@@ -119,19 +123,20 @@ impl Protocol for Dns {
     type Timer = Timer;
     type Command = Command;
     type Config = Config;
-    /// Only the authoritative servers use their disks.
-    type Disk = ZoneFile;
+    /// Only the authoritative servers have a zone.
+    type Disk = Option<ZoneFile>;
 
     const TIMEOUTS: Timeouts = &[&[param::timeout]];
 
     fn roster(_: &Config) -> Vec<NodeSpec<Self>> {
+        let zone = Some(ZoneFile::default());
         let mut nodes = vec![
             NodeSpec::side("ann", Kind::Browser, noun!("browser")),
             NodeSpec::side("resolver", Kind::Resolver, noun!("resolver")),
             NodeSpec::side("root", Kind::Root, noun!("root")),
             NodeSpec::side("tld", Kind::TopLevel, noun!("tld")),
-            NodeSpec::side("ns1", Kind::Authoritative, noun!("primary")),
-            NodeSpec::side("ns2", Kind::Authoritative, noun!("secondary")),
+            NodeSpec { disk: zone, ..NodeSpec::side("ns1", Kind::Authoritative, noun!("primary")) },
+            NodeSpec { disk: zone, ..NodeSpec::side("ns2", Kind::Authoritative, noun!("secondary")) },
         ];
         nodes.extend(NodeSpec::side("web", Kind::WebServer, noun!("server")).numbered(2));
         nodes
@@ -142,7 +147,10 @@ impl Protocol for Dns {
             name_server::refresh(cx);
         }
         match kind {
-            Kind::Browser => Dns::Browser(Browser::default()),
+            Kind::Browser => {
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+                Dns::Browser(Browser::default())
+            }
             Kind::Resolver => Dns::Resolver(Resolver::default()),
             Kind::Root => Dns::Parent(Zone::Com),
             Kind::TopLevel => Dns::Parent(Zone::Example),
@@ -168,6 +176,13 @@ impl Protocol for Dns {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (self, timer) {
             (Dns::Browser(browser), Timer::Visit) => browser.on_timeout(cx),
+            (Dns::Browser(browser), Timer::Repeat) => browser.send_request(cx),
+            (Dns::Browser(browser), Timer::Unattended) => {
+                if browser.open_visit().is_none() {
+                    browser.visit(Name::Www, cx);
+                }
+                unattended::carry_on(Timer::Unattended, cx);
+            }
             (Dns::Resolver(resolver), Timer::Query(name)) => resolver.on_timeout(name, cx),
             (Dns::Resolver(resolver), Timer::Expiry(name)) => resolver.on_expiry(name, cx),
             (Dns::Authoritative, Timer::Refresh) => name_server::refresh(cx),
@@ -177,11 +192,18 @@ impl Protocol for Dns {
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (self, command) {
-            (Dns::Browser(browser), Command::Visit(name)) => browser.visit(name, cx),
+            (Dns::Browser(browser), Command::Visit(name)) => {
+                browser.visit(name, cx);
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+            }
             (Dns::Resolver(resolver), Command::Flush) => resolver.flush(cx),
             (Dns::Authoritative, Command::MoveSite) => name_server::move_site(cx),
             (Dns::Authoritative, Command::ToggleShop) => name_server::toggle_shop(cx),
             _ => {}
         }
+    }
+
+    fn finish_wipe(new: &mut Option<ZoneFile>, _: Option<ZoneFile>) {
+        *new = None;
     }
 }

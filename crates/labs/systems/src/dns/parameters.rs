@@ -13,6 +13,8 @@ netsplit_sim::config! {
         serve_stale: bool = false, live, "Serve stale answers",
             "If no authoritative server replies, the resolver answers with an expired record instead of an \
             error (RFC 8767).";
+        pause: u64 = 10_000_000, 0..=60_000_000, Unit::Ms, restart, "Wait for commands",
+            "A client that gets no command for this long keeps making requests by itself. At 0, it never does.";
         expire: bool = true, rule, "Expire cached records",
             "The resolver uses a record only until its TTL ends. With this rule off, it never learns of a new \
             address.";

@@ -38,7 +38,7 @@ impl Properties for Dns {
         {
             monitors.judge(visit, seen, report);
         }
-        let serial = seen.nodes[SECONDARY.index()].disk.serial;
+        let Some(serial) = seen.nodes[SECONDARY.index()].disk.map(|zone| zone.serial) else { return };
         let before = std::mem::replace(&mut monitors.secondary_serial, serial);
         if serial < before {
             report.add_violation(
@@ -70,7 +70,8 @@ impl Monitors {
     fn follow_answers(&mut self, seen: &MonitorContext<Dns>) {
         self.ttl_max = self.ttl_max.max(seen.config.ttl).max(seen.config.negative_ttl);
         let zones = [PRIMARY, SECONDARY].map(|server| seen.nodes[server.index()].disk);
-        let held = zones.iter().flat_map(|zone| Name::ALL.map(|name| (name, zone.address_of(name))));
+        let held =
+            zones.iter().flatten().flat_map(|zone| Name::ALL.map(|name| (name, zone.address_of(name))));
         let under_way = seen.in_flight().filter_map(|message| match *message {
             Message::Answer { name, address, .. } => Some((name, address)),
             _ => None,
@@ -89,7 +90,8 @@ impl Monitors {
             Phase::NoSuchName => None,
             _ => return,
         };
-        let is_old = address != seen.nodes[PRIMARY.index()].disk.address_of(visit.name);
+        let is_old =
+            seen.nodes[PRIMARY.index()].disk.is_some_and(|zone| address != zone.address_of(visit.name));
         self.judged = Some((visit.id, is_old));
         if is_old {
             report.add_story_line(sentence!(story::OLD_ANSWER, BROWSER));

@@ -4,7 +4,7 @@ use super::{Address, BROWSER, Context, Message, Name, Timer, Zone, story};
 use netsplit_sim::{MS, Micros, NodeId, SortedMap, Value, narrate, ran};
 use serde::Serialize;
 
-/// How many unanswered queries end a lookup.
+/// How many failed queries end a lookup.
 pub const ATTEMPTS_MAX: u64 = 4;
 /// The TTL that RFC 8767, §4 recommends for a stale answer.
 const STALE_TTL: Micros = 30_000 * MS;
@@ -16,7 +16,7 @@ pub struct Resolver {
     /// outlasts any run.
     pub best_zone: Zone,
     pub lookups: SortedMap<Name, Lookup>,
-    /// The last server that failed to reply. The resolver prefers any other.
+    /// The last server that failed to answer. The resolver prefers any other.
     silent: Option<NodeId>,
 }
 
@@ -49,6 +49,12 @@ impl Resolver {
                 self.silent.take_if(|silent| *silent == from);
                 self.on_answer(id, name, address, ttl, cx);
             }
+            Message::ServerFailure { id } => {
+                let failed = self.lookups.iter().find(|(_, lookup)| lookup.id == id);
+                if let Some(&(name, _)) = failed {
+                    self.on_failure(name, cx);
+                }
+            }
             _ => {}
         }
     }
@@ -69,10 +75,15 @@ impl Resolver {
         }
     }
 
+    /// Returns a server of the deepest known zone, which is the `avoided` one only if there is no other.
+    fn server_other_than(&self, avoided: Option<NodeId>) -> NodeId {
+        let servers = self.best_zone.servers();
+        *servers.iter().find(|server| Some(**server) != avoided).unwrap_or(&servers[0])
+    }
+
     /// Steps 2 and 3: sends a query to a server of the deepest known zone, and returns that server.
     fn ask(&mut self, name: Name, client_id: u32, failures: u64, cx: &mut Context) -> NodeId {
-        let servers = self.best_zone.servers();
-        let server = *servers.iter().find(|server| Some(**server) != self.silent).unwrap_or(&servers[0]);
+        let server = self.server_other_than(self.silent);
         let id = cx.random(0, u32::MAX.into()) as u32;
         self.lookups.insert(name, Lookup { client_id, id, server, failures });
         ran!(cx, "send", server);
@@ -110,17 +121,26 @@ impl Resolver {
         self.lookups.remove(&name)
     }
 
-    /// Step 4d: tries another server. In the end, it serves stale data (RFC 8767, §4) or reports a failure.
     pub fn on_timeout(&mut self, name: Name, cx: &mut Context) {
+        let Some(&Lookup { server: silent, failures, .. }) = self.lookups.get(&name) else { return };
+        if failures + 1 < ATTEMPTS_MAX {
+            match self.server_other_than(Some(silent)) {
+                same if same == silent => narrate!(cx, story::REPEATS, silent),
+                other => narrate!(cx, story::RETRIES, silent, other),
+            }
+        }
+        self.on_failure(name, cx);
+    }
+
+    /// Step 4d: tries another server. In the end, it serves stale data (RFC 8767, §4) or reports a failure.
+    fn on_failure(&mut self, name: Name, cx: &mut Context) {
         let Some(Lookup { client_id: id, server, failures, .. }) = self.lookups.remove(&name) else { return };
         ran!(cx, "on-timeout", server);
+        cx.cancel_timer(Timer::Query(name));
         self.silent = Some(server);
         if failures + 1 < ATTEMPTS_MAX {
             ran!(cx, "retry");
-            match self.ask(name, id, failures + 1, cx) {
-                same if same == server => narrate!(cx, story::REPEATS, server),
-                other => narrate!(cx, story::RETRIES, server, other),
-            }
+            self.ask(name, id, failures + 1, cx);
         } else if let Some(record) = self.cache.get(&name).filter(|_| cx.config.serve_stale) {
             ran!(cx, "stale", record.address => story::SERVES_STALE);
             cx.send(BROWSER, Message::Resolved { id, name, address: record.address, ttl: STALE_TTL });

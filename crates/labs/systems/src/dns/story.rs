@@ -4,6 +4,7 @@ netsplit_sim::story! {
     HIT "dns.hit" "{0} answers from its cache." => "cache hit";
     MISS "dns.miss" "{0} has no valid cached answer, so it asks {1}.";
     REFERS "dns.refers" "{0} refers the resolver to the servers for {1}.";
+    LACKS_ZONE "dns.lacks-zone" "{0} has lost its zone, so it replies with an error (SERVFAIL).";
     CACHES "dns.caches" "{0} caches {1} for {2}." => "address cached";
     CACHES_NOTHING "dns.caches-nothing" "{0} caches the answer that {1} doesn't exist." => "negative answer cached";
     EXPIRES "dns.expires" "The TTL of {0}'s record for {1} ends." => "record expired";

@@ -97,3 +97,8 @@ impl ZoneFile {
         (name == Name::Www || self.has_shop).then_some(self.site)
     }
 }
+
+/// Returns the version of a server's zone, or 0 if it has lost the zone.
+pub fn serial_of(zone: Option<ZoneFile>) -> u32 {
+    zone.map_or(0, |zone| zone.serial)
+}

@@ -95,7 +95,9 @@ fn resolver(world: &World) -> Card {
 fn cached(world: &World, resolver: &Resolver, name: Name) -> [Part; 2] {
     let record = resolver.cache.get(&name).filter(|record| !record.has_expired || world.config.serve_stale);
     let value = record.map_or_else(|| "–".to_owned(), |record| address_text(record.address));
-    let is_old = record.is_some_and(|record| record.address != world.node(PRIMARY).disk.address_of(name));
+    let is_old = record
+        .zip(*world.node(PRIMARY).disk)
+        .is_some_and(|(record, zone)| record.address != zone.address_of(name));
     let row = Row { tone: is_old.then_some(Tone::Bad), ..Row::new(name.label(), value) };
     let note = match (record, world.countdown(RESOLVER, Timer::Expiry(name))) {
         (None, _) if resolver.cache.contains(&name) => Note::new(t!("TTL ended")),
@@ -115,10 +117,11 @@ fn parent(world: &World, node: NodeId, zone: Zone) -> Card {
 
 fn authoritative(world: &World, node: NodeId) -> Card {
     let zone = world.node(node).disk;
-    let row = |name: Name| match zone.address_of(name) {
+    let row = |name: Name| match zone.and_then(|zone| zone.address_of(name)) {
         Some(address) => {
             Part::Note(Note::toned(format!("{} {address}", name.label()), Tone::Follow).legend("record"))
         }
+        None if zone.is_none() && name == Name::Www => Part::Note(Note::toned(t!("no zone"), Tone::Bad)),
         None => Part::Note(Note::default()),
     };
     Card { width: 144, parts: Name::ALL.map(row).into(), ..world.card(node) }

@@ -1,14 +1,15 @@
 //! Says whether the site loads, and for how much longer.
 
+use crate::dns::browser::Phase;
 use crate::dns::name_server::REFRESH_INTERVAL;
 use crate::dns::resolver::{ATTEMPTS_MAX, Record};
 use crate::dns::{BROWSER, Config, Dns, Kind, Name, PRIMARY, RESOLVER, ROOT, SECONDARY, TLD, Zone};
 use netsplit_kit::script::run_command;
 use netsplit_kit::users::{has_rested, join_or_ask, notes_on_users, progress_of_joined};
-use netsplit_sim::ServiceState::{Blocked, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    Description, Input, Live, LiveContext, MS, Micros, Need, Observation, Request, Service, Split, Timing,
-    Work,
+    Condition, Description, Input, Live, LiveContext, MS, Micros, Need, NodeId, Observation, Request,
+    Service, Split, Timing, Work,
 };
 use netsplit_text::t;
 
@@ -20,6 +21,7 @@ const PAUSE: Micros = 800 * MS;
 pub const LIVE: Live<Dns> = Live {
     service: Some(Service {
         progress: progress_of_joined,
+        condition,
         reliance,
         describe,
         ..Service::new(needs, request, timing)
@@ -61,8 +63,8 @@ fn request(world: &World, _: Need) -> Request {
 
 fn timing(world: &World) -> Timing {
     let config = world.config;
-    let left =
-        cached_site(world).map_or(0, |it| world.true_time(RESOLVER, it.expires).saturating_sub(world.now));
+    let expiry = Name::ALL.into_iter().filter_map(|name| cached(world, name)).map(|it| it.expires).max();
+    let left = expiry.map_or(0, |at| world.true_time(RESOLVER, at).saturating_sub(world.now));
     // A visit that finds no server takes longer than one that waits for a TTL of 0.
     let timeout = config.ttl.max(left).max(REFRESH_INTERVAL).max(2 * ATTEMPTS_MAX * config.timeout);
     Timing { hops: 10, work: 0, timeout }
@@ -77,18 +79,40 @@ fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
     }
 }
 
-fn cached_site(world: &World) -> Option<Record> {
+fn cached(world: &World, name: Name) -> Option<Record> {
     let Some(Dns::Resolver(resolver)) = world.node(RESOLVER).state else { return None };
-    resolver.cache.get(&Name::Www).copied()
+    resolver.cache.get(&name).copied()
+}
+
+/// Whether the shop exists, but the resolver still says that it doesn't.
+fn is_shop_hidden(world: &World) -> bool {
+    let is_refused = cached(world, Name::Shop).is_some_and(|it| !it.has_expired && it.address.is_none());
+    is_refused && world.node(PRIMARY).disk.is_some_and(|zone| zone.has_shop)
+}
+
+/// The status only visits the site, so no request shows that the shop fails.
+fn condition(world: &World) -> Condition {
+    if is_shop_hidden(world) { Condition::Impaired } else { Condition::Normal }
+}
+
+/// Whether Ann has just been told, rightly, that there is no shop.
+fn was_shop_refused(world: &World) -> bool {
+    let Some(Dns::Browser(browser)) = world.node(BROWSER).state else { return false };
+    browser.visit.is_some_and(|visit| visit.phase == Phase::NoSuchName)
+        && world.node(PRIMARY).disk.is_some_and(|zone| !zone.has_shop)
 }
 
 fn describe(world: &World, observation: &Observation) -> Description {
-    let valid = cached_site(world).filter(|record| !record.has_expired).and_then(|record| record.address);
-    let is_old = valid.is_some_and(|address| address != world.node(PRIMARY).disk.site);
+    let valid =
+        cached(world, Name::Www).filter(|record| !record.has_expired).and_then(|record| record.address);
+    let is_old = valid.zip(*world.node(PRIMARY).disk).is_some_and(|(address, zone)| address != zone.site);
     let loads_now =
         world.are_connected(BROWSER, RESOLVER) && valid.is_some_and(|it| world.are_connected(BROWSER, it.0));
     let reaches = |zone: Zone| zone.servers().iter().any(|server| world.are_connected(RESOLVER, *server));
-    let is_cut_off = world.are_connected(BROWSER, RESOLVER) && !reaches(Zone::Example);
+    let can_answer =
+        |server: &NodeId| world.are_connected(RESOLVER, *server) && world.node(*server).disk.is_some();
+    let is_cut_off =
+        world.are_connected(BROWSER, RESOLVER) && !Zone::Example.servers().iter().any(can_answer);
     let unanswered = if is_cut_off { t!("No authoritative server answers.") } else { "" };
     let (headline, reason) = match observation.state {
         _ if observation.met.is_empty() && observation.unmet.is_empty() => ("", ""),
@@ -97,6 +121,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
         }
         Blocked => (t!("The site doesn't load."), unanswered),
         Recovering if is_old && !loads_now => (t!("The site will load once the old address expires."), ""),
+        Recovering if is_shop_hidden(world) => (t!("The shop fails until the cached refusal expires."), ""),
+        Partial if is_shop_hidden(world) && observation.poorly_served.is_empty() => {
+            (t!("The shop fails."), t!("The resolver has cached a refusal."))
+        }
         Working if is_cut_off && world.config.serve_stale => {
             (t!("The site loads, thanks to stale answers."), unanswered)
         }
@@ -104,6 +132,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         Working if !reaches(Zone::Root) || !reaches(Zone::Com) => {
             (t!("The site loads."), t!("The resolver has cached the referrals, whose TTL is two days."))
         }
+        Working if was_shop_refused(world) => (t!("The site loads."), t!("The shop's name doesn't exist.")),
         Working => (t!("The site loads."), ""),
         _ => ("", ""),
     };

@@ -20,7 +20,8 @@ impl ProtocolView for Dns {
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
-            Timer::Visit | Timer::Query(_) => msg!("no reply"),
+            Timer::Visit | Timer::Repeat | Timer::Query(_) => msg!("no reply"),
+            Timer::Unattended => msg!("next request"),
             Timer::Expiry(_) => "TTL",
             Timer::Refresh => msg!("zone refresh"),
         }
@@ -41,9 +42,9 @@ impl ProtocolView for Dns {
 
     fn fill_node_view(node: &NodeContext<Self>, out: &mut NodeView) {
         if node.kind == Kind::Authoritative {
-            out.add_disk_field(msg!("serial"), node.disk.serial);
+            out.add_disk_field(msg!("serial"), node.disk.map(|zone| zone.serial));
             for name in Name::ALL {
-                out.add_disk_field(name.label(), node.disk.address_of(name));
+                out.add_disk_field(name.label(), node.disk.and_then(|zone| zone.address_of(name)));
             }
         } else if let Some(Dns::Resolver(resolver)) = node.state {
             let valid = resolver.cache.iter().filter(|(_, record)| !record.has_expired);
