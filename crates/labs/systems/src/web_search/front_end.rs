@@ -21,6 +21,8 @@ pub struct Query {
     word: Word,
     /// The replicas that were asked, in order.
     pub asked: Vec<NodeId>,
+    /// The replicas that haven't answered their latest reminder.
+    silent: Vec<NodeId>,
     /// The number of shards that had a replica to ask.
     expected: u64,
     /// The replicas whose hits have been merged.
@@ -68,9 +70,18 @@ impl FrontEnd {
         for replica in &asked {
             cx.send(*replica, Message::Query { id, word });
         }
-        self.query =
-            Some(Query { id, word, asked, expected, replied: Vec::new(), hits: Vec::new(), is_open: true });
+        self.query = Some(Query {
+            id,
+            word,
+            asked,
+            silent: Vec::new(),
+            expected,
+            replied: Vec::new(),
+            hits: Vec::new(),
+            is_open: true,
+        });
         cx.set_timer(Timer::Deadline, cx.config.deadline);
+        cx.set_timer(Timer::Reminder, cx.config.retry_after);
         if cx.config.hedge {
             cx.set_timer(Timer::Hedge, cx.config.hedge_after);
         }
@@ -79,12 +90,55 @@ impl FrontEnd {
         }
     }
 
+    /// The user's query or her results might have been lost.
+    pub fn on_reminder(&mut self, id: u32, word: Word, cx: &mut Context) {
+        if self.query.as_ref().is_some_and(|query| query.id == id && !query.is_open) {
+            self.finish(cx);
+        } else {
+            self.on_query(id, word, cx);
+        }
+    }
+
+    /// Reminds the replicas of each late shard. A slow one answers that, so only a dead or unreachable one is replaced.
+    pub fn follow_up(&mut self, cx: &mut Context) {
+        let Some(mut query) = self.query.take_if(|query| query.is_open) else { return };
+        let config = cx.config;
+        let Query { id, word, .. } = query;
+        let silent = std::mem::take(&mut query.silent);
+        for shard in
+            (0..config.shards).filter(|shard| !query.replied.iter().any(|it| config.shard_of(*it) == *shard))
+        {
+            let asked: Vec<NodeId> =
+                config.replicas_of(shard).filter(|it| query.asked.contains(it)).collect();
+            for replica in &asked {
+                ran!(cx, "remind", *replica);
+                query.silent.push(*replica);
+                cx.send(*replica, Message::Reminder { id, word });
+            }
+            if let Some(&first) = asked.first().filter(|_| asked.iter().all(|it| silent.contains(it)))
+                && let Some(other) = self.pick(shard, &asked, cx)
+            {
+                ran!(cx, "retry", other => story::RETRIES, first, other);
+                query.asked.push(other);
+                cx.send(other, Message::Query { id, word });
+            }
+        }
+        self.query = Some(query);
+        cx.set_timer(Timer::Reminder, config.retry_after);
+    }
+
+    pub fn on_working(&mut self, replica: NodeId, id: u32) {
+        if let Some(query) = self.query.as_mut().filter(|query| query.id == id) {
+            query.silent.retain(|other| *other != replica);
+        }
+    }
+
     /// Asks a second replica of each shard that hasn't replied yet.
     pub fn hedge(&mut self, cx: &mut Context) {
         let Some(mut query) = self.query.take_if(|query| query.is_open) else { return };
         for first in query.asked.clone() {
             let shard = cx.config.shard_of(first);
-            if !query.replied.contains(&first)
+            if !query.replied.iter().any(|replica| cx.config.shard_of(*replica) == shard)
                 && let Some(second) = self.pick(shard, &query.asked, cx)
             {
                 ran!(cx, "hedge", second => story::HEDGES, shard + 1, second);
@@ -130,12 +184,13 @@ impl FrontEnd {
 
     fn finish(&mut self, cx: &mut Context) {
         let Some(query) = &mut self.query else { return };
-        query.is_open = false;
+        let is_repeat = !std::mem::take(&mut query.is_open);
         cx.cancel_timer(Timer::Deadline);
         cx.cancel_timer(Timer::Hedge);
+        cx.cancel_timer(Timer::Reminder);
         let missing = cx.config.shards - query.replied.len() as u64;
         ran!(cx, "results", missing);
-        cx.send(USER, Message::Results { id: query.id, hits: query.hits.clone(), missing });
+        cx.send(USER, Message::Results { id: query.id, hits: query.hits.clone(), missing, is_repeat });
     }
 
     pub fn check_health(&mut self, cx: &mut Context) {

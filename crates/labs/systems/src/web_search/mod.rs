@@ -17,6 +17,7 @@ mod user;
 
 pub use parameters::{Config, param};
 
+use crate::unattended;
 use front_end::FrontEnd;
 use index::{Hit, Word};
 use netsplit_sim::{NodeId, NodeSpec, Protocol, Timeouts};
@@ -28,12 +29,18 @@ use user::User;
 pub const USER: NodeId = NodeId(0);
 const FRONT_END: NodeId = NodeId(1);
 
-/// A node's volatile state. The index is read-only, so no node writes to a disk.
+/// A node's volatile state.
 #[derive(Clone, Debug, Serialize)]
 pub enum WebSearch {
     User(User),
     FrontEnd(FrontEnd),
     Replica(Replica),
+}
+
+#[derive(Clone, Debug, Default, Serialize)]
+pub struct Disk {
+    /// Whether a replica has lost its shard of the index.
+    is_empty: bool,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -54,18 +61,29 @@ pub enum Message {
         id: u32,
         word: Word,
     },
+    /// Repeats a query that has had no reply, as TCP would.
+    Reminder {
+        id: u32,
+        word: Word,
+    },
+    /// A replica's reply to a reminder, while it has no hits yet.
+    Working {
+        id: u32,
+    },
     Cancel {
         id: u32,
     },
     Hits {
         id: u32,
         hits: Vec<Hit>,
+        is_repeat: bool,
     },
     /// `missing` is the number of shards that the results leave out.
     Results {
         id: u32,
         hits: Vec<Hit>,
         missing: u64,
+        is_repeat: bool,
     },
     Ping,
     Pong,
@@ -78,6 +96,9 @@ pub enum Timer {
     Deadline,
     HealthCheck,
     Work,
+    Reminder,
+    Load,
+    Unattended,
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -116,9 +137,9 @@ impl Protocol for WebSearch {
     type Timer = Timer;
     type Command = Command;
     type Config = Config;
-    type Disk = ();
+    type Disk = Disk;
 
-    const TIMEOUTS: Timeouts = &[&[param::hedge_after, param::deadline]];
+    const TIMEOUTS: Timeouts = &[&[param::retry_after, param::hedge_after, param::deadline]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
         let replica =
@@ -130,20 +151,31 @@ impl Protocol for WebSearch {
 
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
-            Kind::User => WebSearch::User(User::default()),
+            Kind::User => {
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+                WebSearch::User(User::default())
+            }
             Kind::FrontEnd => WebSearch::FrontEnd(FrontEnd::start(cx)),
-            Kind::Replica => WebSearch::Replica(Replica::default()),
+            Kind::Replica => WebSearch::Replica(Replica::start(cx)),
         }
     }
 
     fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match (self, message) {
-            (WebSearch::User(user), Message::Results { id, hits, missing }) => {
+            (WebSearch::User(user), Message::Results { id, hits, missing, .. }) => {
                 user.on_results(id, hits, missing, cx);
             }
             (WebSearch::FrontEnd(front), Message::Query { id, word }) => front.on_query(id, word, cx),
-            (WebSearch::FrontEnd(front), Message::Hits { id, hits }) => front.on_hits(from, id, &hits, cx),
+            (WebSearch::FrontEnd(front), Message::Reminder { id, word }) => front.on_reminder(id, word, cx),
+            (WebSearch::FrontEnd(front), Message::Working { id }) => front.on_working(from, id),
+            (WebSearch::FrontEnd(front), Message::Hits { id, hits, .. }) => {
+                front.on_hits(from, id, &hits, cx)
+            }
             (WebSearch::FrontEnd(front), Message::Pong) => front.on_pong(from, cx),
+            (WebSearch::Replica(_), _) if cx.disk.is_empty => {}
+            (WebSearch::Replica(replica), Message::Reminder { id, word }) => {
+                replica.on_reminder(id, word, cx);
+            }
             (WebSearch::Replica(replica), Message::Query { id, word } | Message::Hedge { id, word }) => {
                 replica.on_query(id, word, cx);
             }
@@ -155,19 +187,35 @@ impl Protocol for WebSearch {
 
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (self, timer) {
+            (WebSearch::User(user), Timer::Reminder) => user.remind(cx),
+            (WebSearch::User(user), Timer::Unattended) => {
+                if !user.is_waiting() {
+                    user.search(Word(cx.random(0, index::WORDS.len() as u64 - 1) as u8), cx);
+                }
+                unattended::carry_on(Timer::Unattended, cx);
+            }
             (WebSearch::User(user), _) => user.give_up(cx),
             (WebSearch::FrontEnd(front), Timer::Hedge) => front.hedge(cx),
+            (WebSearch::FrontEnd(front), Timer::Reminder) => front.follow_up(cx),
             (WebSearch::FrontEnd(front), Timer::Deadline) => front.on_deadline(cx),
             (WebSearch::FrontEnd(front), _) => front.check_health(cx),
+            (WebSearch::Replica(_), Timer::Load) => replica::on_loaded(cx),
             (WebSearch::Replica(replica), _) => replica.reply(cx),
         }
     }
 
     fn on_command(&mut self, command: Command, cx: &mut Context) {
         match (self, command) {
-            (WebSearch::User(user), Command::Search(word)) => user.search(word, cx),
+            (WebSearch::User(user), Command::Search(word)) => {
+                user.search(word, cx);
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+            }
             (WebSearch::Replica(replica), Command::Hiccup) => replica.has_hiccup = true,
             _ => {}
         }
+    }
+
+    fn finish_wipe(new: &mut Disk, _: Disk) {
+        new.is_empty = true;
     }
 }

@@ -12,10 +12,15 @@ netsplit_sim::config! {
             "How long a slow replica needs. Otherwise it needs 60 ms, divided by the number of shards.";
         deadline: u64 = 600_000, 100_000..=30_000_000, Unit::Ms, live, "Deadline",
             "How long the front end waits for the shards before it returns the results that it has.";
+        retry_after: u64 = 60_000, 10_000..=5_000_000, Unit::Ms, live, "Check a late replica after",
+            "How often the front end checks on a replica that hasn't replied. If a check gets no answer, it asks \
+            another replica.";
         hedge: bool = false, live, "Hedged requests",
             "If a shard is late, the front end asks a second replica, and uses the first reply.";
         hedge_after: u64 = 80_000, 0..=5_000_000, Unit::Ms, live, "Hedge after",
             "How long the front end waits before it sends a hedged request. A shorter wait adds more load.";
+        pause: u64 = 10_000_000, 0..=60_000_000, Unit::Ms, restart, "Wait for commands",
+            "A client that gets no command for this long keeps making requests by itself. At 0, it never does.";
         count_once: bool = true, rule, "Count each shard once",
             "The front end ignores a second reply from the same shard. With this rule off, it can mistake that \
             reply for another shard's, and stop waiting too early.";

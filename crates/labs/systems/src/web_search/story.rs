@@ -5,6 +5,8 @@ netsplit_sim::story! {
     FANS_OUT_PARTLY "search.fans-out-partly" "{0} can send the query to only {1} of the {2} shards.";
     IS_SLOW "search.is-slow" "{0} is slow this time, and needs {1}." => "slow replica";
     HEDGES "search.hedges" "{0} is still waiting for shard {1}, so it also asks {2}." => "hedged request";
+    RETRIES "search.retries" "{0} gets no sign of life from {1}, so it asks {2}." => "request retried";
+    LOADED "search.loaded" "{0} has loaded its shard of the index again.";
     MERGES "search.merges" "{0} has heard from every shard, and merges their best hits.";
     DEADLINE "search.deadline" "{0} reaches its deadline, and stops waiting." => "deadline reached";
     MARKS_DOWN "search.marks-down" "{0} stops using {1}, which fails its health checks." => "replica marked down";

@@ -41,6 +41,14 @@ impl User {
         narrate!(cx, story::SEARCHES, word);
         cx.send(FRONT_END, Message::Query { id, word });
         cx.set_timer(Timer::GiveUp, 2 * cx.config.deadline);
+        cx.set_timer(Timer::Reminder, cx.config.deadline / 3);
+    }
+
+    pub fn remind(&self, cx: &mut Context) {
+        if let Some(Search { id, word, results: None, .. }) = self.search {
+            cx.send(FRONT_END, Message::Reminder { id, word });
+            cx.set_timer(Timer::Reminder, cx.config.deadline / 3);
+        }
     }
 
     pub fn on_results(&mut self, id: u32, hits: Vec<Hit>, missing: u64, cx: &mut Context) {
@@ -65,6 +73,7 @@ impl User {
         }
         search.results = Some(Results { hits, missing, latency });
         cx.cancel_timer(Timer::GiveUp);
+        cx.cancel_timer(Timer::Reminder);
         cx.end_operation(id, outcome);
     }
 

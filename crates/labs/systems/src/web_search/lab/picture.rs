@@ -93,6 +93,9 @@ fn replica(world: &World, node: NodeId, front: Option<&FrontEnd>) -> Card {
     let work = state.and_then(|replica| replica.work);
     let hits = state.and_then(|replica| replica.hits.as_ref()).filter(|_| was_asked);
     let note = match (work, hits) {
+        _ if state.is_some() && world.node(node).disk.is_empty => {
+            Note::toned(t!("loading…"), Tone::Candidate)
+        }
         _ if front.is_some_and(|front| front.is_down(node)) => Note::toned(t!("not in use"), Tone::Bad),
         _ if state.is_none() => Note::default(),
         (Some(work), _) if work.is_slow => {
@@ -115,10 +118,15 @@ fn replica(world: &World, node: NodeId, front: Option<&FrontEnd>) -> Card {
 
 pub fn payload(message: &Message, world: &World) -> Option<PayloadContent> {
     match message {
-        Message::Hits { hits, .. } if !hits.is_empty() => {
+        Message::Hits { hits, is_repeat: false, .. } if !hits.is_empty() => {
             Some(PayloadContent::Cells(hits.iter().map(|hit| hit_cell(*hit, world)).collect()))
         }
-        Message::Ping | Message::Pong => Some(PayloadContent::Hidden),
+        Message::Hits { is_repeat: true, .. }
+        | Message::Results { is_repeat: true, .. }
+        | Message::Ping
+        | Message::Pong
+        | Message::Reminder { .. }
+        | Message::Working { .. } => Some(PayloadContent::Hidden),
         _ => None,
     }
 }

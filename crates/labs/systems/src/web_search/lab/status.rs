@@ -2,14 +2,15 @@
 
 use crate::web_search::front_end::check_interval;
 use crate::web_search::index::WORDS;
+use crate::web_search::replica::LOAD;
 use crate::web_search::user::User;
 use crate::web_search::{Config, FRONT_END, Kind, USER, WebSearch};
 use netsplit_kit::script::run_command;
 use netsplit_kit::users::{has_rested, join_or_ask, progress_of_joined};
 use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
-    Attempt, Condition, Description, Input, Live, LiveContext, MS, Micros, Need, Observation, Progress,
-    Request, Resizing, Service, Split, Timing, Work,
+    Attempt, Condition, Description, Input, Live, LiveContext, MS, Micros, Need, NodeId, Observation,
+    Progress, Request, Resizing, Service, Split, Timing, Work,
 };
 use netsplit_text::{t, tn};
 
@@ -86,14 +87,22 @@ fn progress(world: &World, attempt: &Attempt) -> Progress {
 
 fn timing(world: &World) -> Timing {
     let config = world.config;
-    Timing { hops: 4, work: config.delay.min(config.deadline), timeout: 4 * check_interval(config) }
+    let is_loading = config.all_replicas().any(|replica| world.node(replica).disk.is_empty);
+    let timeout = 4 * check_interval(config) + if is_loading { LOAD } else { 0 };
+    Timing { hops: 4, work: (config.delay + 2 * config.retry_after).min(config.deadline), timeout }
+}
+
+fn answers(world: &World, replica: NodeId) -> bool {
+    world.are_connected(FRONT_END, replica) && !world.node(replica).disk.is_empty
 }
 
 /// Only some queries show that the front end misjudges a replica, or that slow replies miss the deadline.
 fn condition(world: &World) -> Condition {
     let Some(WebSearch::FrontEnd(front)) = world.node(FRONT_END).state else { return Condition::Normal };
-    let is_misjudged = |replica| !front.is_down(replica) && !world.are_connected(FRONT_END, replica);
-    let is_masked = world.config.hedge && world.config.hedge_after < world.config.deadline / 2;
+    let is_misjudged = |replica| !front.is_down(replica) && !answers(world, replica);
+    let config = world.config;
+    let is_hedge_in_time = config.hedge && config.hedge_after < config.deadline / 2;
+    let is_masked = is_hedge_in_time || 2 * config.retry_after < config.deadline / 2;
     if !is_masked && world.config.all_replicas().any(is_misjudged) || do_slow_replies_miss_deadline(world) {
         Condition::Impaired
     } else {
@@ -111,8 +120,7 @@ fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
 
 fn describe(world: &World, observation: &Observation) -> Description {
     let config = world.config;
-    let is_lost =
-        |shard: &u64| !config.replicas_of(*shard).any(|replica| world.are_connected(FRONT_END, replica));
+    let is_lost = |shard: &u64| !config.replicas_of(*shard).any(|replica| answers(world, replica));
     let lost: Vec<u64> = (0..config.shards).filter(is_lost).collect();
     let unanswered = match lost[..] {
         [] => String::new(),

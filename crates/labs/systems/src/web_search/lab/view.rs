@@ -21,11 +21,12 @@ impl ProtocolView for WebSearch {
 
     fn timer_name(timer: Timer) -> &'static str {
         match timer {
-            Timer::GiveUp => msg!("no reply"),
+            Timer::GiveUp | Timer::Reminder => msg!("no reply"),
+            Timer::Unattended => msg!("next request"),
             Timer::Hedge => msg!("hedged request"),
             Timer::Deadline => msg!("deadline"),
             Timer::HealthCheck => msg!("health check"),
-            Timer::Work => msg!("own work"),
+            Timer::Work | Timer::Load => msg!("own work"),
         }
     }
 
@@ -94,10 +95,13 @@ messages! {
         fields: ["ID" => id, msg!("word") => word];
     Message::Hedge { id, word } => request(label!("Hedged request"), Tone::Candidate),
         fields: ["ID" => id, msg!("word") => word];
+    Message::Reminder { id, word } => request(label!("Reminder"), Tone::Follow).routine(),
+        fields: ["ID" => id, msg!("word") => word];
+    Message::Working { id } => reply(label!("Still searching"), Tone::Follow).routine(), fields: ["ID" => id];
     Message::Cancel { id } => request(label!("Cancel"), Tone::Follow), fields: ["ID" => id];
-    Message::Hits { id, hits } => reply(label!("Hits"), Tone::Good),
+    Message::Hits { id, hits, is_repeat } => reply(label!("Hits"), Tone::Good).routine_if(*is_repeat),
         fields: ["ID" => id, msg!("hits") => Value::list(hits)];
-    Message::Results { id, hits, missing } => reply(label!("Results"), Tone::Good),
+    Message::Results { id, hits, missing, is_repeat } => reply(label!("Results"), Tone::Good).routine_if(*is_repeat),
         fields: ["ID" => id, msg!("hits") => Value::list(hits), msg!("missing shards") => missing];
     Message::Ping => request(label!("Health check"), Tone::Follow).routine();
     Message::Pong => reply(label!("Healthy"), Tone::Good).routine();
