@@ -1,13 +1,13 @@
 //! The driver, which turns a job into tasks and runs again whatever has been lost (§5.1).
 
 use super::lineage::{Task, map_tasks, result_tasks};
-use super::{Context, Message, Timer, story};
+use super::{Attempt, Context, Message, Timer, story};
 use netsplit_sim::{Micros, NodeId, Outcome, SortedMap, SortedSet, Value, narrate, ran};
 use netsplit_text::msg;
 use serde::Serialize;
 
-/// A job fails with this many failed fetches: about four attempts at its last stage.
-const FETCH_FAILURES_MAX: u8 = 12;
+/// A job fails when failed fetches have ended this many attempts at a stage, or one task has lost this many executors.
+const FAILURES_MAX: u8 = 4;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Driver {
@@ -21,6 +21,7 @@ pub struct Driver {
     /// The jobs' operations. The first is running, and the others wait.
     queue: Vec<u32>,
     pub job: Option<Job>,
+    attempts: u32,
     /// The latest job's count and duration, unless it failed.
     pub result: Option<(u32, Micros)>,
 }
@@ -28,7 +29,9 @@ pub struct Driver {
 #[derive(Clone, Copy, Debug, Serialize)]
 pub struct Registration {
     instance: u32,
-    pub task: Option<Task>,
+    attempt: Option<Attempt>,
+    /// Whether the latest heartbeat said that the executor wasn't working on that attempt.
+    was_idle: bool,
 }
 
 #[derive(Clone, Debug, Default, Serialize)]
@@ -37,7 +40,10 @@ pub struct Job {
     began: Micros,
     pub finished: SortedSet<Task>,
     count: u32,
-    fetch_failures: u8,
+    stage_failures: u8,
+    /// The number of the latest attempt at a task when the stage last failed.
+    resubmitted_after: u32,
+    task_failures: SortedMap<Task, u8>,
     /// Whether any task had to compute its partition.
     has_computed: bool,
 }
@@ -50,53 +56,89 @@ impl Driver {
 
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         match *message {
-            Message::Heartbeat { instance } => self.on_heartbeat(from, instance, cx),
-            Message::Finished { instance, job, task, count, is_kept } => {
-                if self.release(from, instance) && is_kept {
-                    ran!(cx, "locate", from);
-                    self.locations.insert(task, from);
-                }
-                self.on_result(job, task, count, cx);
+            Message::Heartbeat { instance, attempt, is_busy } => {
+                self.on_heartbeat(from, instance, attempt, is_busy, cx);
             }
-            Message::FetchFailed { instance, source } if self.release(from, instance) => {
-                self.on_fetch_failed(source, cx);
+            Message::Finished { instance, attempt, count, is_kept } => {
+                let is_awaited = self.release(from, instance, attempt);
+                if is_awaited && is_kept {
+                    ran!(cx, "locate", from);
+                    self.locations.insert(attempt.task, from);
+                }
+                if is_awaited || self.lost_instances.get(&from) == Some(&instance) {
+                    self.on_result(attempt.job, attempt.task, count, cx);
+                }
+            }
+            Message::FetchFailed { instance, attempt, source } if self.release(from, instance, attempt) => {
+                self.on_fetch_failed(attempt, source, cx);
             }
             _ => {}
         }
         self.schedule(cx);
     }
 
-    fn on_heartbeat(&mut self, executor: NodeId, instance: u32, cx: &mut Context) {
-        if self.lost_instances.get(&executor) == Some(&instance) {
-            return cx.send(executor, Message::Exit { instance });
-        }
+    fn on_heartbeat(
+        &mut self,
+        executor: NodeId,
+        instance: u32,
+        latest: u32,
+        is_busy: bool,
+        cx: &mut Context,
+    ) {
         if self.executors.get(&executor).is_none_or(|known| known.instance != instance) {
+            // An unknown executor that has had a task belongs to an earlier driver.
+            if latest > 0 || self.lost_instances.get(&executor) == Some(&instance) {
+                return cx.send(executor, Message::Exit { instance });
+            }
             self.forget(executor, cx);
-            self.executors.insert(executor, Registration { instance, task: None });
+            self.executors.insert(executor, Registration { instance, attempt: None, was_idle: false });
         }
         cx.set_timer(Timer::Silence(executor), cx.config.timeout);
+        // TCP would repeat a task or a result that a partition has held up. One idle heartbeat might only have crossed it.
+        if let Some(known) = self.executors.get_mut(&executor)
+            && let Some(attempt) = known.attempt
+        {
+            let is_idle = !is_busy || latest != attempt.number;
+            if std::mem::replace(&mut known.was_idle, is_idle) && is_idle {
+                self.send_launch(executor, instance, attempt, cx);
+            }
+        }
     }
 
-    /// Frees an executor for its next task. Returns `false` if the driver has given up on this instance.
-    fn release(&mut self, executor: NodeId, instance: u32) -> bool {
+    /// Frees an executor for its next task. Returns `false` if the driver no longer waits for this attempt.
+    fn release(&mut self, executor: NodeId, instance: u32, attempt: Attempt) -> bool {
         let known = self.executors.get_mut(&executor).filter(|known| known.instance == instance);
-        known.map(|known| known.task = None).is_some()
+        known.and_then(|known| known.attempt.take_if(|open| *open == attempt)).is_some()
     }
 
-    /// A broken connection or a long silence means that the executor's memory is gone.
+    /// A closed connection or a long silence means that the executor's memory is gone.
     pub fn on_loss(&mut self, executor: NodeId, cx: &mut Context) {
         self.forget(executor, cx);
         self.schedule(cx);
     }
 
     fn forget(&mut self, executor: NodeId, cx: &mut Context) {
-        let Some(Registration { instance, task }) = self.executors.remove(&executor) else { return };
+        let Some(Registration { instance, attempt, .. }) = self.executors.remove(&executor) else { return };
         ran!(cx, "lose", executor => story::LOSES, executor);
         cx.cancel_timer(Timer::Silence(executor));
         self.lost_instances.insert(executor, instance);
         self.unregister(executor, |_| true);
-        if let Some(task) = task {
-            self.lost.insert(task, ());
+        let Some(attempt) = attempt else { return };
+        self.lost.insert(attempt.task, ());
+        if let Some(job) = self.job.as_mut().filter(|job| job.id == attempt.job) {
+            let failures = job.task_failures.get_or_insert_default(attempt.task);
+            *failures += 1;
+            if *failures == FAILURES_MAX {
+                narrate!(cx, story::ABORTS_TASK);
+                self.abort(msg!("a task keeps losing its executor"), cx);
+            }
+        }
+    }
+
+    fn abort(&mut self, reason: &str, cx: &mut Context) {
+        if let Some(job) = self.job.take() {
+            cx.end_operation(job.id, Outcome::Fail(reason.to_owned()));
+            self.result = None;
         }
     }
 
@@ -110,16 +152,17 @@ impl Driver {
         });
     }
 
-    fn on_fetch_failed(&mut self, source: NodeId, cx: &mut Context) {
+    fn on_fetch_failed(&mut self, attempt: Attempt, source: NodeId, cx: &mut Context) {
         ran!(cx, "on-fetch-failed", source);
         self.unregister(source, |task| matches!(task, Task::Map(_)));
-        let Some(job) = &mut self.job else { return };
-        job.fetch_failures += 1;
-        if job.fetch_failures == FETCH_FAILURES_MAX {
+        let is_first_in_stage =
+            |job: &&mut Job| job.id == attempt.job && attempt.number > job.resubmitted_after;
+        let Some(job) = self.job.as_mut().filter(is_first_in_stage) else { return };
+        job.resubmitted_after = self.attempts;
+        job.stage_failures += 1;
+        if job.stage_failures == FAILURES_MAX {
             narrate!(cx, story::ABORTS);
-            cx.end_operation(job.id, Outcome::Fail(msg!("fetches keep failing").to_owned()));
-            self.job = None;
-            self.result = None;
+            self.abort(msg!("fetches keep failing"), cx);
         }
     }
 
@@ -156,7 +199,9 @@ impl Driver {
                 tasks = missing;
             }
         }
-        tasks.retain(|task| self.executors.iter().all(|(_, executor)| executor.task != Some(*task)));
+        tasks.retain(|task| {
+            self.executors.iter().all(|(_, executor)| executor.attempt.is_none_or(|it| it.task != *task))
+        });
         tasks
     }
 
@@ -169,7 +214,7 @@ impl Driver {
         let Some(job) = &self.job else { return };
         let mut tasks = self.runnable(job, cx);
         let idle: Vec<NodeId> =
-            self.executors.iter().filter(|(_, it)| it.task.is_none()).map(|(node, _)| *node).collect();
+            self.executors.iter().filter(|(_, it)| it.attempt.is_none()).map(|(node, _)| *node).collect();
         for executor in idle {
             let at = |location| tasks.iter().position(|task| self.locations.get(task) == location);
             if let Some(place) = at(Some(&executor)).or_else(|| at(None)) {
@@ -190,9 +235,16 @@ impl Driver {
                 executor
             );
         }
-        known.task = Some(task);
+        self.attempts += 1;
+        let attempt = Attempt { number: self.attempts, job: job.id, task };
+        let instance = known.instance;
+        *known = Registration { instance, attempt: Some(attempt), was_idle: false };
         job.has_computed |= !self.locations.contains(&task);
+        self.send_launch(executor, instance, attempt, cx);
+    }
+
+    fn send_launch(&self, executor: NodeId, instance: u32, attempt: Attempt, cx: &mut Context) {
         let sources = map_tasks(cx.config).map(|map| self.locations.get(&map).copied()).collect();
-        cx.send(executor, Message::Launch { instance: known.instance, job: job.id, task, sources });
+        cx.send(executor, Message::Launch { instance, attempt, sources });
     }
 }

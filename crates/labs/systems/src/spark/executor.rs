@@ -1,7 +1,7 @@
 //! An executor, which runs one task at a time and keeps what it has computed (§5.3).
 
 use super::lineage::{self, Task};
-use super::{Context, DRIVER, Message, Timer, story};
+use super::{Attempt, Context, DRIVER, Message, Timer, story};
 use netsplit_sim::{MS, Micros, NodeId, SortedMap, narrate, ran};
 use serde::Serialize;
 
@@ -11,6 +11,8 @@ pub const SCAN: Micros = 300 * MS;
 const REDUCE: Micros = 100 * MS;
 /// How long a task needs if its partition is in memory, in µs.
 const READ: Micros = 10 * MS;
+/// The number of heartbeats per timeout, and of requests for shuffle data.
+const TRIES: u64 = 8;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Executor {
@@ -18,16 +20,19 @@ pub struct Executor {
     /// The number of errors in each cached partition and each map output.
     pub blocks: SortedMap<Task, u32>,
     pub running: Option<Running>,
+    /// The number of the latest attempt, and how it ended.
+    latest: u32,
+    report: Option<Message>,
 }
 
 #[derive(Clone, Debug, Serialize)]
 pub struct Running {
-    job: u32,
-    pub task: Task,
+    pub attempt: Attempt,
     /// Tells this attempt's fetches from those of earlier ones.
     fetch_id: u32,
-    /// The executors whose map outputs haven't arrived.
-    awaited: Vec<NodeId>,
+    /// The map outputs that haven't arrived, by executor, and how often they have been asked for.
+    awaited: SortedMap<NodeId, Vec<u8>>,
+    requests: u64,
     count: u32,
 }
 
@@ -43,11 +48,12 @@ impl Executor {
     }
 
     pub fn send_heartbeat(&self, cx: &mut Context) {
-        cx.send(DRIVER, Message::Heartbeat { instance: self.instance });
-        cx.set_timer(Timer::Heartbeat, cx.config.timeout / 4);
+        let is_busy = self.running.is_some();
+        cx.send(DRIVER, Message::Heartbeat { instance: self.instance, attempt: self.latest, is_busy });
+        cx.set_timer(Timer::Heartbeat, cx.config.timeout / TRIES);
     }
 
-    /// An executor belongs to one driver, and doesn't outlive its connection to it.
+    /// An executor belongs to one driver, and doesn't outlive it.
     pub fn exit(&mut self, cx: &mut Context) {
         if !self.blocks.is_empty() || self.running.is_some() {
             ran!(cx, "exit" => story::EXITS);
@@ -60,8 +66,12 @@ impl Executor {
     pub fn on_message(&mut self, from: NodeId, message: Message, cx: &mut Context) {
         match message {
             Message::Exit { instance } if instance == self.instance => self.exit(cx),
-            Message::Launch { instance, job, task, sources } if instance == self.instance => {
-                self.launch(job, task, &sources, cx);
+            Message::Launch { instance, attempt, sources } if instance == self.instance => {
+                if attempt.number > self.latest {
+                    self.launch(attempt, &sources, cx);
+                } else if let Some(report) = &self.report {
+                    cx.send(DRIVER, report.clone());
+                }
             }
             Message::Fetch { id, maps, key } => {
                 cx.send(from, Message::Bucket { id, count: self.buckets(&maps, key) });
@@ -77,11 +87,14 @@ impl Executor {
         maps.iter().map(|map| self.blocks.get(&Task::Map(*map)).map(|_| lineage::bucket(*map, key))).sum()
     }
 
-    fn launch(&mut self, job: u32, task: Task, sources: &[Option<NodeId>], cx: &mut Context) {
+    fn launch(&mut self, attempt: Attempt, sources: &[Option<NodeId>], cx: &mut Context) {
+        self.latest = attempt.number;
+        self.report = None;
+        let task = attempt.task;
         let partition = task.partition();
         let cached = self.blocks.get(&task).copied().filter(|_| matches!(task, Task::Result(_)));
         let count = cached.unwrap_or(0);
-        let mut running = Running { job, task, fetch_id: 0, awaited: Vec::new(), count };
+        let mut running = Running { attempt, fetch_id: 0, awaited: SortedMap::default(), requests: 0, count };
         match task {
             _ if cached.is_some() => {
                 ran!(cx, "reuse", partition => story::REUSES, partition);
@@ -101,20 +114,35 @@ impl Executor {
     /// The shuffle: asks every executor that has map outputs for its pieces of this partition.
     fn fetch(&mut self, mut running: Running, key: u8, sources: &[Option<NodeId>], cx: &mut Context) {
         ran!(cx, "fetch", u32::from(key) => story::REDUCES, u32::from(key));
-        let mut maps = SortedMap::<NodeId, Vec<u8>>::default();
         for (map, source) in (0..).zip(sources) {
             // An output without a source is one that the driver knows to be lost, so this executor won't find it either.
-            maps.get_or_insert_default(source.unwrap_or(cx.me)).push(map);
+            running.awaited.get_or_insert_default(source.unwrap_or(cx.me)).push(map);
         }
-        let own = maps.remove(&cx.me).unwrap_or_default();
+        let own = self.buckets(running.awaited.get_or_insert_default(cx.me), key);
         running.fetch_id = new_id(cx);
-        running.awaited = maps.iter().map(|(source, _)| *source).chain([cx.me]).collect();
-        for (source, maps) in maps {
-            cx.send(source, Message::Fetch { id: running.fetch_id, maps, key });
-        }
         self.running = Some(running);
-        cx.set_timer(Timer::Fetch, cx.config.timeout);
-        self.on_bucket(cx.me, self.buckets(&own, key), cx);
+        self.request_buckets(cx);
+        self.on_bucket(cx.me, own, cx);
+    }
+
+    /// Asks for the missing pieces, as often as fits into the timeout.
+    pub fn request_buckets(&mut self, cx: &mut Context) {
+        let Some(running) = &mut self.running else { return };
+        let awaited = running.awaited.clone();
+        if running.requests == TRIES {
+            for (source, _) in awaited {
+                self.on_bucket(source, None, cx);
+            }
+            return;
+        }
+        running.requests += 1;
+        let key = running.attempt.task.partition() as u8;
+        for (source, maps) in awaited {
+            if source != cx.me {
+                cx.send(source, Message::Fetch { id: running.fetch_id, maps, key });
+            }
+        }
+        cx.set_timer(Timer::Fetch, cx.config.timeout / TRIES);
     }
 
     /// Without a `count`, the fetch has failed.
@@ -124,26 +152,22 @@ impl Executor {
         };
         if count.is_none() && cx.config.need_all {
             ran!(cx, "fetch-failed", source => story::FETCH_FAILS, source);
+            let attempt = running.attempt;
             self.running = None;
             cx.cancel_timer(Timer::Fetch);
-            return cx.send(DRIVER, Message::FetchFailed { instance: self.instance, source });
+            return self.send_report(Message::FetchFailed { instance: self.instance, attempt, source }, cx);
         }
         running.count += count.unwrap_or(0);
-        running.awaited.retain(|other| *other != source);
+        running.awaited.remove(&source);
         if running.awaited.is_empty() {
             cx.cancel_timer(Timer::Fetch);
             cx.set_timer(Timer::Task, REDUCE);
         }
     }
 
-    pub fn on_fetch_timeout(&mut self, cx: &mut Context) {
-        for source in self.running.as_ref().map_or_default(|running| running.awaited.clone()) {
-            self.on_bucket(source, None, cx);
-        }
-    }
-
     pub fn finish(&mut self, cx: &mut Context) {
-        let Some(Running { job, task, count, .. }) = self.running.take() else { return };
+        let Some(Running { attempt, count, .. }) = self.running.take() else { return };
+        let task = attempt.task;
         let cached = self.blocks.iter().filter(|(block, _)| matches!(block, Task::Result(_))).count() as u64;
         let has_room = cached < cx.config.memory;
         let is_kept =
@@ -157,6 +181,10 @@ impl Executor {
             self.blocks.insert(task, count);
         }
         ran!(cx, "report", count);
-        cx.send(DRIVER, Message::Finished { instance: self.instance, job, task, count, is_kept });
+        self.send_report(Message::Finished { instance: self.instance, attempt, count, is_kept }, cx);
+    }
+
+    fn send_report(&mut self, report: Message, cx: &mut Context) {
+        cx.send(DRIVER, self.report.insert(report).clone());
     }
 }

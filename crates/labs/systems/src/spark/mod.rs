@@ -16,6 +16,7 @@ mod story;
 
 pub use parameters::{Config, param};
 
+use crate::unattended;
 use driver::Driver;
 use executor::Executor;
 use lineage::Task;
@@ -42,11 +43,22 @@ pub enum Kind {
     Executor,
 }
 
+/// One try at a task. The driver numbers them from 1.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
+pub struct Attempt {
+    number: u32,
+    job: u32,
+    task: Task,
+}
+
 /// An `instance` identifies one life of an executor. The cluster manager replaces an executor that the driver has lost.
 #[derive(Clone, Debug, Serialize)]
 pub enum Message {
+    /// `attempt` is the latest that the executor has got, or 0.
     Heartbeat {
         instance: u32,
+        attempt: u32,
+        is_busy: bool,
     },
     Exit {
         instance: u32,
@@ -54,19 +66,18 @@ pub enum Message {
     /// `sources` has the executor with each map output, if the task might need them.
     Launch {
         instance: u32,
-        job: u32,
-        task: Task,
+        attempt: Attempt,
         sources: Vec<Option<NodeId>>,
     },
     Finished {
         instance: u32,
-        job: u32,
-        task: Task,
+        attempt: Attempt,
         count: u32,
         is_kept: bool,
     },
     FetchFailed {
         instance: u32,
+        attempt: Attempt,
         source: NodeId,
     },
     Fetch {
@@ -87,6 +98,7 @@ pub enum Timer {
     Silence(NodeId),
     Task,
     Fetch,
+    Unattended,
 }
 
 type Context<'a> = netsplit_sim::Context<'a, Spark>;
@@ -100,7 +112,7 @@ impl Protocol for Spark {
     type Config = Config;
     type Disk = ();
 
-    const LINK_KIND: LinkKind = LinkKind::Stream;
+    const LINK_KIND: LinkKind = LinkKind::QuietStream;
     const TIMEOUTS: Timeouts = &[&[param::timeout]];
 
     fn roster(config: &Config) -> Vec<NodeSpec<Self>> {
@@ -110,7 +122,10 @@ impl Protocol for Spark {
 
     fn start(kind: Kind, cx: &mut Context) -> Self {
         match kind {
-            Kind::Driver => Spark::Driver(Driver::default()),
+            Kind::Driver => {
+                unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
+                Spark::Driver(Driver::default())
+            }
             Kind::Executor => Spark::Executor(Executor::start(cx)),
         }
     }
@@ -125,9 +140,15 @@ impl Protocol for Spark {
     fn on_timer(&mut self, timer: Timer, cx: &mut Context) {
         match (self, timer) {
             (Spark::Driver(driver), Timer::Silence(executor)) => driver.on_loss(executor, cx),
+            (Spark::Driver(driver), Timer::Unattended) => {
+                if driver.job.is_none() {
+                    driver.submit(cx);
+                }
+                unattended::carry_on(Timer::Unattended, cx);
+            }
             (Spark::Executor(executor), Timer::Heartbeat) => executor.send_heartbeat(cx),
             (Spark::Executor(executor), Timer::Task) => executor.finish(cx),
-            (Spark::Executor(executor), Timer::Fetch) => executor.on_fetch_timeout(cx),
+            (Spark::Executor(executor), Timer::Fetch) => executor.request_buckets(cx),
             _ => {}
         }
     }
@@ -135,9 +156,11 @@ impl Protocol for Spark {
     fn on_command(&mut self, (): (), cx: &mut Context) {
         if let Spark::Driver(driver) = self {
             driver.submit(cx);
+            unattended::wait_for_command(cx.config.pause, Timer::Unattended, cx);
         }
     }
 
+    /// Only a crash closes a connection. A partition shows as silence.
     fn on_disconnect(&mut self, peer: NodeId, cx: &mut Context) {
         match self {
             Spark::Driver(driver) => driver.on_loss(peer, cx),

@@ -11,9 +11,11 @@ netsplit_sim::config! {
             "Executors keep the partitions of the last RDD in memory, so that later jobs can reuse them.";
         memory: u64 = 6, 1..=6, Unit::Count, live, "Room in the cache",
             "How many partitions fit in an executor's cache. Every job computes the others again.";
-        timeout: u64 = 800_000, 200_000..=20_000_000, Unit::Ms, live, "Network timeout",
+        timeout: u64 = 800_000, 100_000..=20_000_000, Unit::Ms, live, "Network timeout",
             "How long the driver waits for an executor's heartbeat, and an executor for shuffle data. The real \
             default is two minutes.";
+        pause: u64 = 10_000_000, 0..=60_000_000, Unit::Ms, restart, "Wait for commands",
+            "A client that gets no command for this long keeps making requests by itself. At 0, it never does.";
         count_once: bool = true, rule, "Count each partition once",
             "The driver accepts only the first result for each partition. With this rule off, a task that ran \
             twice is counted twice.";

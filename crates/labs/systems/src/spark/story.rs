@@ -16,6 +16,7 @@ netsplit_sim::story! {
         => "map output recomputed";
     FETCH_FAILS "spark.fetch-fails" "{0} can't fetch map outputs from {1}, so its task fails." => "fetch failed";
     ABORTS "spark.aborts" "{0} gives up on the job, because fetches keep failing." => "job failed";
+    ABORTS_TASK "spark.aborts-task" "{0} gives up on the job, because one task has lost four executors." => "job failed";
     EXITS "spark.exits" "{0} has lost the driver, so it exits and its memory is gone.";
 }
 

@@ -83,7 +83,7 @@ fn executor(world: &World, node: NodeId) -> Card {
             "cached"
         })
     };
-    let task = state.and_then(|executor| executor.running.as_ref()).map(|running| running.task);
+    let task = state.and_then(|executor| executor.running.as_ref()).map(|running| running.attempt.task);
     let gauge = Gauge {
         running: world
             .countdown(node, Timer::Task)

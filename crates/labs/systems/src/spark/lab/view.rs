@@ -1,5 +1,5 @@
 use crate::spark::lineage::Task;
-use crate::spark::{Kind, Message, Spark, Timer};
+use crate::spark::{Attempt, Kind, Message, Spark, Timer};
 use netsplit_sim::prelude::*;
 
 impl ProtocolView for Spark {
@@ -13,6 +13,7 @@ impl ProtocolView for Spark {
         match timer {
             Timer::Heartbeat => msg!("heartbeat"),
             Timer::Silence(_) | Timer::Fetch => msg!("no reply"),
+            Timer::Unattended => msg!("next request"),
             Timer::Task => msg!("own work"),
         }
     }
@@ -36,7 +37,10 @@ impl ProtocolView for Spark {
                 out.add_memory_field(msg!("locations"), Value::map(driver.locations.iter().copied()));
             }
             Some(Spark::Executor(executor)) => {
-                out.add_memory_field(msg!("task"), executor.running.as_ref().map(|running| running.task));
+                out.add_memory_field(
+                    msg!("task"),
+                    executor.running.as_ref().map(|running| running.attempt.task),
+                );
                 out.add_memory_field(
                     msg!("blocks"),
                     Value::list(executor.blocks.iter().map(|(task, _)| *task)),
@@ -77,10 +81,10 @@ messages! {
     for Message;
     Message::Heartbeat { .. } => request(label!("Heartbeat"), Tone::Follow).routine();
     Message::Exit { .. } => rejection(label!("Exit"), Tone::Bad);
-    Message::Launch { task, .. } => request("LaunchTask", Tone::Lead),
+    Message::Launch { attempt: Attempt { task, .. }, .. } => request("LaunchTask", Tone::Lead),
         label: t!("task {block}", block = block_name(*task)),
         fields: [msg!("task") => task];
-    Message::Finished { task, count, .. } => reply("StatusUpdate", Tone::Good),
+    Message::Finished { attempt: Attempt { task, .. }, count, .. } => reply("StatusUpdate", Tone::Good),
         label: format!("{}: {count}", block_name(*task)),
         fields: [msg!("task") => task, msg!("errors") => count];
     Message::FetchFailed { source, .. } => rejection("FetchFailed", Tone::Bad), fields: [msg!("executor") => source];
