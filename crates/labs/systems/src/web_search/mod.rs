@@ -169,7 +169,7 @@ impl Protocol for WebSearch {
             (WebSearch::FrontEnd(front), Message::Reminder { id, word }) => front.on_reminder(id, word, cx),
             (WebSearch::FrontEnd(front), Message::Working { id }) => front.on_working(from, id),
             (WebSearch::FrontEnd(front), Message::Hits { id, hits, .. }) => {
-                front.on_hits(from, id, &hits, cx)
+                front.on_hits(from, id, &hits, cx);
             }
             (WebSearch::FrontEnd(front), Message::Pong) => front.on_pong(from, cx),
             (WebSearch::Replica(_), _) if cx.disk.is_empty => {}
