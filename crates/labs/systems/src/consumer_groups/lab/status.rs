@@ -24,7 +24,7 @@ pub const LIVE: Live<ConsumerGroups> = Live {
         condition,
         reliance,
         describe,
-        events_max: |_| 8_000,
+        events_max: |_| 10_000,
         ..Service::new(needs, request, timing)
     }),
     work: |world| {

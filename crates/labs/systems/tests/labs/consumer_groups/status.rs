@@ -42,7 +42,11 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
             && running(world, "broker").iter().any(|broker| !are_apart(node, *broker))
     };
     let is_stranded = |node: &NodeId| is_cut_off(*node) && (is_owner(*node) || is_reading(*node));
+    let consumers = running(world, "consumer");
+    let has_dead_owner =
+        (0..frame.nodes.len()).map(NodeId::from).any(|node| is_owner(node) && !consumers.contains(&node));
     let was_impaired = responsive(world, "coordinator").is_empty()
+        || has_dead_owner
         || running(world, "consumer").iter().any(|node| is_joining(node) || is_stranded(node));
     let mut awaited = Vec::new();
     for (partition, key) in ["u", "v", "w"].into_iter().enumerate() {
