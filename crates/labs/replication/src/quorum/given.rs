@@ -18,15 +18,11 @@ pub const KEY: &str = "x";
 /// A version's number becomes its timestamp. The timestamps of the run's own writes come after these.
 pub const VERSION_MAX: u32 = 999;
 
-/// Returns the timestamp for a clock's reading. A clock that has been set back to before the run reads 0, so its
-/// writes lose even to the given versions.
+/// Returns the timestamp for a clock's reading. The run's first two milliseconds are squeezed into the second, since
+/// the given versions have the first. A clock that is set back to before the run reads 0, and loses even to those.
 pub fn stamp_at(reading: Micros) -> Micros {
-    if reading == 0 { 0 } else { reading + Micros::from(VERSION_MAX) }
-}
-
-/// Returns what its coordinator's clock read when a version was written.
-pub fn written_at(version: &Version) -> Micros {
-    version.stamp.saturating_sub(VERSION_MAX.into())
+    let first = Micros::from(VERSION_MAX) + 1;
+    if reading == 0 { 0 } else { reading.max(first + reading / 2) }
 }
 
 const FIELDS: &[StateField] = &[StateField::new(

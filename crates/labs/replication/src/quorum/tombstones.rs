@@ -5,7 +5,6 @@
 //! Tombstones take up space, so Cassandra purges them after a grace period (`gc_grace_seconds`). Purging is
 //! safe only if every replica has received the tombstone by then.
 
-use super::given::written_at;
 use super::{Context, story};
 use netsplit_kit::dotted_versions::{Siblings, Version};
 use netsplit_sim::ran;
@@ -41,8 +40,7 @@ pub(super) fn purge(cx: &mut Context) {
     let grace = cx.config.grace;
     let mut purged: Vec<(Rc<str>, Siblings)> = Vec::new();
     let mut keep = |key: &Rc<str>, versions: &Siblings| {
-        let expired =
-            is_deleted(versions) && versions.iter().all(|version| written_at(version) + grace <= now);
+        let expired = is_deleted(versions) && versions.iter().all(|version| version.stamp + grace <= now);
         if expired {
             purged.push((key.clone(), versions.clone()));
         }
