@@ -121,7 +121,7 @@ fn a_labs_trace_has_a_bar_for_its_partition() {
 fn a_recording_from_the_harness_opens_with_its_violation() {
     let run = Explorer::of::<Counter<false>>().find().expect("a restart loses the count");
     let opened = &netsplit_logs::read(&run.recording(), None).expect("the format is known").runs[0];
-    assert_eq!(opened.findings[0].message, "Monotonicity is violated: The counter went back.");
+    assert_eq!(opened.findings[0].message, "The property “Monotonicity” is violated: The counter went back.");
     assert!(opened.findings[0].at > 0);
 }
 
