@@ -50,7 +50,7 @@ pub use runs::{RunController, delays_for_new_run, settings_for_new_run};
 pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
 use crate::lab::{Lab, SearchMethod};
-use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries};
+use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries, stop_if_overdue};
 use crate::scenario::{BrokenLimit, Scenario, ScenarioError};
 use announcements::{Announcer, on_side};
 use netsplit_sim::{Micros, SortedSet, When};
@@ -234,7 +234,7 @@ impl Playback {
         if player.pace.is_playing() {
             player.narrator.begin_in_silence(&player.timeline);
         } else if !player.timeline.is_catching_up() {
-            player.stop_at_missed_deadline();
+            stop_if_overdue(&mut player.timeline);
         }
         let violation = Notice::for_violation_here(&player);
         let mut playback = Playback::from_player(player);

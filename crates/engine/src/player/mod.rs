@@ -26,6 +26,7 @@ mod timeline;
 pub(crate) use describe::describe_site_action;
 pub use describe::{describe_input, describe_recorded_input};
 pub use edits::{EditReplayer, ReplayOutcome, mark_as_example, replace_run};
+pub(crate) use lead_in::stop_if_overdue;
 pub(crate) use narrator::is_status_log_behind;
 pub use narrator::{Fate, Followed, Narrator, OwnAction, StatusReport, WORDS_PER_SECOND, Wording};
 pub use pace::{Cues, Pace, SCENE_SECONDS, SpeedMode, StopReason, WaitCondition};

@@ -1,6 +1,7 @@
 //! The player, which keeps its three parts in step.
 
 use super::describe::describe_action;
+use super::lead_in::{self, LeadIn};
 use super::narrator::{Narrator, OwnAction, StatusReport};
 use super::pace::{Cues, Pace, StopReason};
 use super::queries::{is_in_challenge_prologue, nodes_on_stage};
@@ -469,6 +470,32 @@ impl Player {
         self.after_catching_up(earliest, move |player| player.rewind_to_lead_in(earliest));
         self.pace.set_playing(true);
         Ok(())
+    }
+
+    fn rewind_to_lead_in(&mut self, earliest: When) {
+        let end = self.current_instant();
+        let Some(deadline) = lead_in::missed_deadline(&self.timeline) else {
+            return self.start_replay(earliest);
+        };
+        self.seek(deadline.max(earliest));
+        self.after_catching_up(earliest, move |player| {
+            if !lead_in::stop_if_overdue(&mut player.timeline) {
+                // The property was still true at its deadline, and became false later.
+                player.timeline.branches.current_mut().violations.push(end);
+            }
+            player.start_replay(earliest);
+        });
+    }
+
+    fn start_replay(&mut self, earliest: When) {
+        let LeadIn { start, hurries_until } = lead_in::plan(&self.timeline, earliest);
+        self.seek(start);
+        self.after_catching_up(start, move |player| player.pace.hurry_replay_until(hurries_until));
+    }
+
+    /// Returns the instant from which playback takes about `seconds` to reach the playhead, but none before `earliest`.
+    pub fn lead_in(&self, seconds: f64, earliest: When) -> When {
+        lead_in::before(&self.timeline, self.current_instant().at, seconds, earliest)
     }
 
     fn has_cues(&self) -> bool {

@@ -207,8 +207,8 @@ impl Pace {
     }
 
     /// Hurries from each of a counterexample's actions to the next, up to the time `end` (µs).
-    pub(super) fn hurry_replay_until(&mut self, end: Micros) {
-        self.replay_end = Some(end);
+    pub(super) fn hurry_replay_until(&mut self, end: Option<Micros>) {
+        self.replay_end = end;
     }
 
     /// Drops all plans, because the playhead has jumped.
