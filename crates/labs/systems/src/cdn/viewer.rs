@@ -31,6 +31,8 @@ pub struct Playback {
     pub played: u8,
     /// The ID of the open request.
     request: Option<u32>,
+    /// Whether the open request has timed out, and the player is trying to reach its edge again.
+    is_reconnecting: bool,
     /// How many requests for the next segment have failed.
     failures: u8,
     has_stalled: bool,
@@ -40,6 +42,11 @@ pub struct Playback {
 /// Returns how long a viewer waits for an edge, in µs. That leaves the edge time to give up on the origin.
 pub fn edge_timeout(config: &Config) -> Micros {
     config.timeout * 3 / 2
+}
+
+/// Returns how long a viewer then tries to reach that edge again, in µs.
+pub fn reconnect_timeout(config: &Config) -> Micros {
+    config.timeout / 3
 }
 
 impl Playback {
@@ -79,6 +86,7 @@ impl Viewer {
             received: Vec::new(),
             played: 0,
             request: None,
+            is_reconnecting: false,
             failures: 0,
             has_stalled: false,
             has_failed: false,
@@ -101,6 +109,7 @@ impl Viewer {
             let id = cx.random(0, u32::MAX.into()) as u32;
             let segment = playback.next_segment();
             playback.request = Some(id);
+            playback.is_reconnecting = false;
             ran!(cx, "get", segment, edge);
             cx.send(edge, Message::Get { id, segment });
             cx.set_timer(Timer::Request, edge_timeout(cx.config));
@@ -109,6 +118,8 @@ impl Viewer {
 
     pub fn on_message(&mut self, from: NodeId, message: &Message, cx: &mut Context) {
         let request = self.playback.as_ref().and_then(|playback| playback.request);
+        let is_reconnecting =
+            request.is_some() && self.playback.as_ref().is_some_and(|it| it.is_reconnecting);
         match *message {
             Message::Content { id, revision, .. } if Some(id) == request => self.on_content(revision, cx),
             Message::GatewayTimeout { id } if Some(id) == request => {
@@ -121,6 +132,14 @@ impl Viewer {
             }
             Message::NotFound { id } if Some(id) == request => {
                 self.give_up(Outcome::Fail(msg!("no such video").to_owned()), cx);
+            }
+            Message::Alive { .. } if is_reconnecting && from == self.edge(cx.me) => {
+                if self.can_retry() {
+                    ran!(cx, "resume");
+                    self.fill_buffer(cx);
+                } else {
+                    self.give_up(Outcome::Unknown, cx);
+                }
             }
             Message::Alive { sent } if self.rank > 0 && cx.now < sent + edge_timeout(cx.config) => {
                 ran!(cx, "return" => story::RETURNS, from);
@@ -172,9 +191,16 @@ impl Viewer {
         playback.failures < if playback.received.is_empty() { FIRST_ATTEMPTS } else { LATER_ATTEMPTS }
     }
 
-    /// Moves to the next nearest edge.
+    /// Tries to reach the edge again, because the silence might have been a short partition. If that fails too, moves
+    /// to the next nearest edge.
     pub fn on_timeout(&mut self, cx: &mut Context) {
         let silent = self.edge(cx.me);
+        if let Some(playback) = self.playback.as_mut().filter(|playback| !playback.is_reconnecting) {
+            playback.is_reconnecting = true;
+            ran!(cx, "reconnect");
+            cx.send(silent, Message::Probe { sent: cx.now });
+            return cx.set_timer(Timer::Request, reconnect_timeout(cx.config));
+        }
         self.rank = (self.rank + 1) % EDGES.len() as u8;
         if !self.can_retry() {
             return self.give_up(Outcome::Unknown, cx);

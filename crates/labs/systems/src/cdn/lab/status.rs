@@ -2,7 +2,7 @@
 
 use super::picture::outdated_revision;
 use crate::cdn::video::{SEGMENT_LENGTH, SEGMENTS};
-use crate::cdn::viewer::{Viewer, edge_timeout};
+use crate::cdn::viewer::{Viewer, edge_timeout, reconnect_timeout};
 use crate::cdn::{Cdn, Config, EDGES, Kind, LONDON, ORIGIN, VIEWERS, Video};
 use netsplit_kit::script::run_command;
 use netsplit_kit::status_words::names;
@@ -74,7 +74,7 @@ fn request(world: &World, need: Need) -> Request {
 fn timing(world: &World) -> Timing {
     let config = world.config;
     let expiry = if config.max_age <= FORESEEN_AGE { config.max_age } else { 0 };
-    let failover = EDGES.len() as u64 * edge_timeout(config);
+    let failover = EDGES.len() as u64 * (edge_timeout(config) + reconnect_timeout(config));
     Timing { hops: 12, work: u64::from(SEGMENTS) * SEGMENT_LENGTH, timeout: failover + expiry }
 }
 
@@ -99,14 +99,20 @@ fn describe(world: &World, observation: &Observation) -> Description {
     } else {
         t!("The old version is still cached in {edges}.", edges = names(world, old))
     };
+    let has_copy = |edge: &NodeId| !world.node(*edge).disk.cache.is_empty();
+    let will_expire =
+        !world.config.stale_if_error && world.config.max_age <= FORESEEN_AGE && EDGES.iter().any(has_copy);
     match observation.state {
+        Partial if is_origin_missed && !EDGES.iter().any(lacks_origin) => {
+            Description::new(t!("Only cache misses for a lost video fail."), staleness)
+        }
         Partial if is_origin_missed && !observation.is_network_to_blame() => {
             Description::new(t!("Only cache misses fail."), staleness)
         }
         Blocked if is_origin_missed && has_lost_videos => {
             Description::new(t!("No video plays to its end."), t!("The origin has lost its videos."))
         }
-        Blocked if is_origin_missed && world.config.max_age <= FORESEEN_AGE => {
+        Blocked if is_origin_missed && will_expire => {
             Description::new(t!("Videos fail once their copies expire."), "")
         }
         Blocked if !observation.unmet.is_empty() => Description::new(t!("No video plays to its end."), ""),

@@ -165,7 +165,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         }
         (Working, _, Some(pod)) => Description::new(
             t!("The pods are serving."),
-            t!("The evicted pod {pod} still runs beside its replacement.", pod),
+            t!("The pod {pod} has been deleted, but it still runs on its node.", pod),
         ),
         (Working, ..) => Description::new(t!("The pods are serving."), ""),
         _ => Description::default(),

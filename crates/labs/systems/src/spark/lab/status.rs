@@ -74,7 +74,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
     match observation.state {
         Blocked if !world.is_up(DRIVER) => Description::new(t!("No job can run."), ""),
         Blocked if !executors(config).any(is_reachable) => {
-            Description::new(t!("Jobs wait."), t!("The driver has no executor."))
+            Description::new(t!("Jobs wait."), t!("The driver can't reach any executor."))
         }
         Working if lost > 0 => Description::new(
             t!("Jobs finish."),
