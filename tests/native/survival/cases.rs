@@ -121,9 +121,14 @@ fn the_summary_names_a_site_and_its_only_server_once() {
 }
 
 #[test]
-fn clients_stay_with_the_gateway_when_another_node_is_cut_off() {
-    let table = table("messaging", &[]);
-    assert_says(&row(&table, &["cut pack1 | queue pack2"]).verdict, &["is degraded"]);
+fn equal_sites_get_the_same_time_and_the_footnote_names_the_links_that_are_left_out() {
+    let lines = placed_in(&["Paris", "Paris", "Berlin", "Berlin", "Oslo"]);
+    let table =
+        Table::of(&survey_until(&setup("raft", &[("like", "etcd".to_owned())], &lines), |kind, _| {
+            kind == Kind::SiteSplit
+        }));
+    assert_eq!(labelled(&table, "Paris").verdict, labelled(&table, "Berlin").verdict);
+    assert_says(&table.footnote, &["The clients' own links aren't tried."]);
 }
 
 /// Returns the table of a replica set whose sites are so close that every secondary would get a write in time.

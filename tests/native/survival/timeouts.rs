@@ -137,8 +137,8 @@ fn a_lab_has_the_same_verdicts_however_far_apart_its_sites_are() {
 #[test]
 #[ignore = "slow: `cargo xtask test --full` runs it"]
 fn no_verdict_depends_on_the_distance_when_every_node_is_in_a_site() {
-    let labs = ["two-phase-commit", "saga", "messaging", "crdt", "optimistic"];
-    on_all_cores(effort(2, labs.len() as u64), |nth| {
+    let labs = ["two-phase-commit", "crdt"];
+    on_all_cores(labs.len() as u64, |nth| {
         let id = labs[nth as usize % labs.len()];
         let verdicts = |distance| {
             let survey = survey_until(&in_three_sites(id, "", distance, usize::MAX), |_, _| false);

@@ -26,6 +26,25 @@ impl<'a> Case<'a> {
         let outcome = (!trials.is_empty()).then(|| Outcome::worst(trials.iter().map(|it| &it.outcome)))?;
         Some(Case { failure: &finding.failure, trials, outcome })
     }
+
+    /// Makes a row for this failure alone. Those of `all` that end alike share their times, because a few runs would
+    /// otherwise make one of two equal sites seem slower.
+    pub fn row_among(self, all: &[Case]) -> Row {
+        let own = Cases(vec![self]);
+        let mut row = own.row(own.0[0].failure.label());
+        let alike = all.iter().filter(|other| other.likeness() == own.0[0].likeness());
+        let trials: Vec<&Trial> = alike.flat_map(|case| case.trials.iter().copied()).collect();
+        row.verdict = verdict::verdict(&row.outcome, &row.played, &trials);
+        row
+    }
+
+    /// Everything that a verdict says about a recovery, apart from its time.
+    fn likeness(&self) -> (usize, Harm, [bool; 3]) {
+        let is_hit = |trial: &&Trial| trial.outcome.interruption.is_some();
+        let loses_requests = self.trials.iter().any(|trial| trial.outcome.has_failed_at_first);
+        let hits = [self.trials.iter().any(is_hit), self.trials.iter().all(is_hit), loses_requests];
+        (self.failure.sides[0].len(), self.outcome.harm, hits)
+    }
 }
 
 /// At least one case.

@@ -78,8 +78,8 @@ fn heading(kind: Kind) -> &'static str {
 
 fn rows(group: &Group, findings: &[&Finding]) -> Vec<Row> {
     if matches!(group.kind, Kind::ServiceLoss | Kind::SiteLoss | Kind::SiteSplit) {
-        let separate = cases(findings, None).into_iter().map(|case| Cases(vec![case]));
-        return separate.map(|it| it.row(it.0[0].failure.label())).collect();
+        let all = cases(findings, None);
+        return cases(findings, None).into_iter().map(|case| case.row_among(&all)).collect();
     }
     let mut rows = rows_of_leader(findings);
     let mut others = Cases::merge(cases(findings, None).into_iter().map(|case| Cases(vec![case])).collect());

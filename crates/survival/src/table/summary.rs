@@ -214,7 +214,7 @@ pub fn footnote(survey: &Survey) -> String {
         t!("The table is based on {runs} runs.", runs)
     };
     let caveat = tr(survey.product.map_or(survey.lab.about.caveat, |product| product.caveat));
-    sentences(&[&losses, &timing(survey), spares(survey), caveat, &services_in_splits(survey)])
+    sentences(&[&losses, &timing(survey), spares(survey), links(survey), caveat, &services_in_splits(survey)])
 }
 
 fn spares(survey: &Survey) -> &'static str {
@@ -222,6 +222,15 @@ fn spares(survey: &Survey) -> &'static str {
         t!(
             "The table is about the members that the run starts with. It leaves out any node that joins later."
         )
+    } else {
+        ""
+    }
+}
+
+fn links(survey: &Survey) -> &'static str {
+    let has_links = survey.groups().iter().any(|group| group.kind == Kind::Link);
+    if has_links && !survey.cluster().clients.is_empty() {
+        t!("The clients' own links aren't tried.")
     } else {
         ""
     }

@@ -14,14 +14,8 @@ use netsplit_sim::{
 };
 use netsplit_text::t;
 
-pub const SERVICE: Service<Messaging> = Service {
-    progress,
-    condition,
-    reliance,
-    describe,
-    gateway: Some(QUEUE),
-    ..Service::new(needs, request, timing)
-};
+pub const SERVICE: Service<Messaging> =
+    Service { progress, condition, reliance, describe, ..Service::new(needs, request, timing) };
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
     matches!(kind, Kind::Queue).then(|| t!("The shop resends until the queue acknowledges."))

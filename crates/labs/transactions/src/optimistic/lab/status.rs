@@ -23,7 +23,6 @@ pub const SERVICE: Service<Node> = Service {
     condition,
     reliance,
     describe,
-    is_replicated: |kind| kind == Kind::Shard,
     ..Service::new(|world| separate_needs(world, world.running(Kind::Client)), request, timing)
 };
 

@@ -29,7 +29,6 @@ pub const SERVICE: Service<Shop> = Service {
     condition,
     reliance,
     describe,
-    gateway: Some(ORDER_SERVICE),
     ..Service::new(|world| separate_needs(world, world.running(Kind::Customer)), request, timing)
 };
 
