@@ -119,7 +119,6 @@ pub fn every_counterexample_starts_before_its_actions_and_stops_at_the_violation
             playback.advance_by_real_seconds(0.1, || 0.0);
             seconds += 0.1;
         }
-        eprintln!("SECONDS {seconds:.0} {what} {begins} {first} {}", playback.player().current_instant().at);
         let Some(Notice::Violation { property, .. }) = playback.notice else {
             panic!("{what}: after {seconds:.0} s, the notice is {:?}", playback.notice);
         };

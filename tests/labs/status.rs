@@ -4,7 +4,9 @@
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::given_names::parse_input;
 use netsplit_engine::scenario::silence::workload_setting;
-use netsplit_engine::status::{service_status_from, service_status_without_remedy, status_of};
+use netsplit_engine::status::{
+    VIOLATION_WORDS_MAX, service_status_from, service_status_without_remedy, status_of,
+};
 use netsplit_kit::script::cut;
 use netsplit_sim::{
     Condition, Health, Input, MS, Micros, NodeFrame, NodeId, NodeSet, Outlook, ServiceState, Sim, Status,
@@ -42,7 +44,9 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
         let status = status_of(&*world);
         let text = status.text();
         let words = text.split_whitespace().count();
-        long += u64::from(words > Status::WORDS_MAX);
+        let most =
+            if status.state == ServiceState::Violated { VIOLATION_WORDS_MAX } else { Status::WORDS_MAX };
+        long += u64::from(words > most);
         if words > WORDS_LIMIT {
             wrong.insert(format!("{words} words: {text}"));
         }

@@ -5,6 +5,9 @@ mod general;
 use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When};
 use netsplit_text::t;
 
+/// The words that introduce a property's name are always the same, so they take no time to read.
+pub const VIOLATION_WORDS_MAX: usize = Status::WORDS_MAX + 2;
+
 /// The latest violation of a safety property, in words.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ViolationSummary {
@@ -32,7 +35,7 @@ impl ViolationSummary {
     /// Returns the status for the rest of the run. It tells how the property was violated only if that is quickly said.
     pub fn in_place_of(&self, service: &Status) -> Status {
         let mut status = Status::new(ServiceState::Violated, &self.headline, &self.detail);
-        if status.text().split_whitespace().count() > Status::WORDS_MAX {
+        if status.text().split_whitespace().count() > VIOLATION_WORDS_MAX {
             status.detail.clear();
         }
         Status { sides: service.sides.clone(), ..status }

@@ -8,7 +8,7 @@ netsplit_sim::config! {
         max_age: u64 = 3_600_000_000, 0..=3_600_000_000, Unit::Ms, live, "Freshness (max-age)",
             "How long an edge can serve a segment without asking the origin again.";
         timeout: u64 = 300_000, 250_000..=10_000_000, Unit::Ms, live, "Timeout of a fetch",
-            "How long an edge waits for the origin. A viewer waits 50% longer for an edge.";
+            "How long an edge waits for the origin. A viewer waits a third longer for an edge.";
         collapse: bool = true, live, "Collapse requests",
             "While an edge is fetching a segment, other requests for it wait for the same response.";
         stale_if_error: bool = false, live, "Serve stale on error",

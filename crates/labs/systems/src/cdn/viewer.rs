@@ -41,12 +41,12 @@ pub struct Playback {
 
 /// Returns how long a viewer waits for an edge, in µs. That leaves the edge time to give up on the origin.
 pub fn edge_timeout(config: &Config) -> Micros {
-    config.timeout * 3 / 2
+    config.timeout * 4 / 3
 }
 
 /// Returns how long a viewer then tries to reach that edge again, in µs.
 pub fn reconnect_timeout(config: &Config) -> Micros {
-    config.timeout / 3
+    config.timeout * 3 / 10
 }
 
 impl Playback {
@@ -141,7 +141,11 @@ impl Viewer {
                     self.give_up(Outcome::Unknown, cx);
                 }
             }
-            Message::Alive { sent } if self.rank > 0 && cx.now < sent + edge_timeout(cx.config) => {
+            Message::Alive { sent }
+                if self.rank > 0
+                    && from == edges_near(cx.me)[0]
+                    && cx.now < sent + edge_timeout(cx.config) =>
+            {
                 ran!(cx, "return" => story::RETURNS, from);
                 self.rank = 0;
             }

@@ -50,7 +50,7 @@ fn a_run_must_start_from_the_challenge_and_leave_its_settings_alone() {
     for change in changes {
         assert_eq!(forged("raft/lost-write", change), Err(RunError::OtherStart));
     }
-    let lossy = forged("raft/lost-write", |run| append(run, 400 * MS, set("loss", 1)));
+    let lossy = forged("raft/lost-write", |run| append(run, 333 * MS, set("loss", 1)));
     assert!(matches!(lossy, Err(RunError::Limit(_))), "{lossy:?}");
     let invalid = forged("raft/lost-write", |run| append(run, 400 * MS, Input::Crash(NodeId(900))));
     assert!(matches!(invalid, Err(RunError::Scenario(_))), "{invalid:?}");
