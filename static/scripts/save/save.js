@@ -74,6 +74,8 @@ async function folder(json, lessons) {
 const COMPRESSED = { published: 0.4, development: 0.245 };
 // The compressed size of a download's scripts, styles and font, in bytes.
 const BESIDES_MODULES = 120_000;
+// A folder has its scripts and each lab's placeholders uncompressed. These are their sizes, in bytes.
+const LOOSE = { scripts: 70_000, perLab: 40_000 };
 
 /**
  * Returns a download's approximate size in bytes, without fetching its files.
@@ -86,8 +88,9 @@ async function estimate(json) {
   const paths = new Set([site.wasm, ...contents(site, parts, choice)]);
   const modules = [...paths].reduce((sum, path) => sum + (site.sizes[path] ?? 0), 0);
   const packed = modules * (parts.size > 0 ? COMPRESSED.published : COMPRESSED.development) + BESIDES_MODULES;
+  if (choice.isFolder) return packed + LOOSE.scripts + choice.labs.length * LOOSE.perLab;
   // A single file holds its data in base64.
-  return choice.isFolder ? packed : (packed * 4) / 3;
+  return (packed * 4) / 3;
 }
 
 /**
