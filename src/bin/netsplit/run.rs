@@ -12,7 +12,7 @@ use netsplit_draw::text_export;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::verdict::{describe_missed_deadline, describe_status, explanations};
-use netsplit_engine::scenario::{EVENTS_MAX, Scenario, transcript};
+use netsplit_engine::scenario::{EVENTS_MAX, Scenario, is_stale, transcript};
 use netsplit_engine::status::{service_status, status_of};
 use netsplit_sim::{
     FormattedMs, MS, Micros, Panel, ServiceState, Sim, Status, StoryRecord, Trace, Value, Verdict, When,
@@ -153,6 +153,11 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     // An interrupted run hasn't reached the moment that the recorded digest belongs to.
     let faithful =
         progress::is_interrupted() || scenario.digest.is_none_or(|recorded| recorded == digest as u32);
+    if !faithful && is_stale(world.when(), scenario.shown) {
+        let by_time =
+            Scenario { shown: When::after_all_events_at(scenario.shown.at), digest: None, ..scenario };
+        return Ok(Ran { faithful, ..ran(by_time)? });
+    }
     scenario.shown = world.when();
     scenario.digest = Some(digest as u32);
     Ok(Ran { lab, scenario, world, outline, faithful })

@@ -11,7 +11,7 @@ use super::timeline::{Arrival, Branch, CatchUpProgress, Checkpoint, Setup, SkipO
 use crate::lab::{Lab, RejectedInput};
 use crate::moment::{Moment, NodeNames, Subject};
 use crate::scenario::site_delays::SiteDelay;
-use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError};
+use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError, is_stale};
 use netsplit_sim::{
     Frame, Input, Micros, Picture, ServiceState, SettingError, Sim, Status, StoryRecord, TimedInput, Trace,
     When,
@@ -83,6 +83,9 @@ impl Player {
         }
         let faithful =
             scenario.digest.is_none_or(|digest| digest == player.timeline.playhead.digest() as u32);
+        if !faithful && is_stale(player.current_instant(), scenario.shown) {
+            player.seek_time(shown.at);
+        }
         Ok((player, faithful))
     }
 

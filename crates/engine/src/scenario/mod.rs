@@ -26,4 +26,6 @@ pub use goal::{CAPTION_MAX, Goal};
 pub use limits::{ActionKind, BrokenLimit, LimitError, Limits};
 pub use origin::Origin;
 pub use role_binding::RoleBinding;
-pub use scenario::{EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached, is_next_step_by_hand};
+pub use scenario::{
+    EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached, is_next_step_by_hand, is_stale,
+};

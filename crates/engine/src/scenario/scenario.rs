@@ -158,7 +158,13 @@ impl Scenario {
             let until = self.shown.min(*when);
             let until = When { events: until.events.min(self.shown.events), ..until };
             while world.run(until, trace.as_deref_mut()) == RunOutcome::Violated {}
-            if !has_reached(world, *when) || is_next_step_by_hand(world, input, self.shown) {
+            let mut when = *when;
+            if until.at == when.at && is_stale(world.when(), when) {
+                when = When::after_all_events_at(when.at);
+                let until = When { events: self.shown.events, ..when };
+                while world.run(until, trace.as_deref_mut()) == RunOutcome::Violated {}
+            }
+            if !has_reached(world, when) || is_next_step_by_hand(world, input, self.shown) {
                 break;
             }
             let _ = world.apply_input(input, trace.as_deref_mut());
@@ -236,6 +242,12 @@ pub fn is_next_step_by_hand(world: &dyn Sim, input: &Input, shown: When) -> bool
         let mut copy = world.fork();
         copy.apply_input(input, None).is_ok() && copy.when() != shown
     }
+}
+
+/// Whether a world that was run towards `when` has used up its events before that time, and stopped `here`. The instant
+/// was then recorded with an older version of the protocol, and only its time still means anything.
+pub fn is_stale(here: When, when: When) -> bool {
+    here.at < when.at && here.events >= when.events
 }
 
 /// Returns whether `world` has reached `when`. The event count may fall short of `when.events` as long as no

@@ -10,7 +10,7 @@ use super::work::{WorkSchedule, waits_for, work_limit};
 use crate::lab::EventCost;
 use crate::player::input_kinds::is_work;
 use crate::player::slices::is_slice_over;
-use crate::scenario::{DryRun, Origin, Scenario, has_reached, preset};
+use crate::scenario::{DryRun, Origin, Scenario, has_reached, is_stale, preset};
 use netsplit_kit::lab::Scene;
 use netsplit_sim::{Micros, RunOutcome, SettingError, Settings, TimedInput, Trace, When};
 use netsplit_text::{t, tr};
@@ -323,6 +323,14 @@ impl Branch {
             }
             // The last slow event has to be counted too.
             if self.head.when().events >= pause && (is_slow || self.head.when().events < goal.events) {
+                continue;
+            }
+            let here = self.head.when();
+            if let Some(input) = self.inputs.get_mut(self.head.inputs)
+                && goal.at == input.when.at
+                && is_stale(here, input.when)
+            {
+                input.when = When::after_all_events_at(input.when.at);
                 continue;
             }
             let Some(next) = next.filter(|next| has_reached(&mut *self.head.world, *next)) else { return };
