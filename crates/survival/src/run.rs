@@ -5,8 +5,8 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
-    FORECAST_EVENTS, Input, Micros, NodeSet, Outcome, Outlook, RunOutcome, ServiceState, SettingError, Sim,
-    Status, TimedInput, When,
+    FORECAST_EVENTS, Input, Micros, NodeSet, Operation, Outcome, Outlook, RunOutcome, ServiceState,
+    SettingError, Sim, Status, TimedInput, When,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -155,6 +155,14 @@ impl Run {
     pub fn has_failed_request_since(&self, time: Micros) -> bool {
         let mut ends = self.world.client_operations().iter().filter_map(|operation| operation.ended.as_ref());
         ends.any(|(at, outcome)| *at > time && !matches!(outcome, Outcome::Ok(_)))
+    }
+
+    /// Returns the longest that a request has taken, of those that ended after `time` µs.
+    pub fn longest_wait_since(&self, time: Micros) -> Option<Micros> {
+        let wait = |operation: &Operation| {
+            operation.ended.as_ref().filter(|(at, _)| *at > time).map(|(at, _)| at - operation.invoked)
+        };
+        self.world.client_operations().iter().filter_map(wait).max()
     }
 
     /// Returns a guess at how long a request takes, in µs.

@@ -103,11 +103,15 @@ impl Bench<'_> {
         Trial { outcome, roles: self.roles(failure), runs }
     }
 
+    fn leader(&self, run: &Run) -> Option<NodeId> {
+        let mut crowned =
+            self.cluster.servers.iter().filter(|it| run.world.glyph(**it).shape == GlyphShape::Crown);
+        crowned.next().copied().filter(|_| crowned.next().is_none())
+    }
+
     fn roles(&self, failure: &Failure) -> Option<Roles> {
         let world = &self.healthy.run.world;
-        let mut crowned =
-            self.cluster.servers.iter().filter(|it| world.glyph(**it).shape == GlyphShape::Crown);
-        let leader = *crowned.next().filter(|_| crowned.next().is_none())?;
+        let leader = self.leader(&self.healthy.run)?;
         let role = |node: NodeId| world.glyph(node).role.text();
         let peer = failure.single_nodes().find(|node| *node != leader).map(role);
         failure.single_nodes().any(|node| node == leader).then(|| Roles { leader: role(leader), peer })
@@ -124,6 +128,9 @@ impl Bench<'_> {
         let mut scenario = settled.clone();
         let mut damage = self.damage(&run);
         let has_failed_request = run.has_failed_request_since(struck.world.when().at);
+        // A leader that loses one link keeps serving at first, and is deposed only later.
+        let is_deposed = failure.kind == Kind::Link && self.leader(&run) != self.leader(before);
+        let election = run.longest_wait_since(struck.world.when().at).filter(|_| is_deposed);
 
         // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.
         run.act(failure.repair());
@@ -160,7 +167,10 @@ impl Bench<'_> {
         Outcome {
             state: reading.status.state,
             sides,
-            interruption: first.filter(|it| it.status.state == Recovering).and_then(|it| it.longest_wait),
+            interruption: first
+                .filter(|it| it.status.state == Recovering)
+                .and_then(|it| it.longest_wait)
+                .or(election.filter(|_| harm == Harm::None)),
             violations: damage.violations,
             scenario,
             harm,

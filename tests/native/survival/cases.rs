@@ -84,6 +84,12 @@ fn a_row_gives_the_worst_share_of_keys() {
 }
 
 #[test]
+#[ignore = "slow: `cargo xtask test --full` runs it"]
+fn a_broken_link_that_deposes_the_leader_is_a_pause() {
+    assert_says(&labelled(&table("raft", &[]), "A link to the leader").verdict, &["back in about"]);
+}
+
+#[test]
 fn requests_that_fail_are_not_said_to_come_back() {
     let table = table_until("quorum", &[], |_, size| size == 2);
     assert_says(&labelled(&table, "Any node").verdict, &["works, or fails some requests for about"]);

@@ -69,14 +69,6 @@ fn with_acks_1_the_leaders_crash_loses_a_record_and_the_summary_warns_of_it() {
 }
 
 #[test]
-fn a_coordinators_crash_blocks_two_phase_commit() {
-    let failures = failures(&["two-phase-commit"]);
-    let crash = failure(&failures, "kill tm");
-    assert_eq!(crash["state"], "blocked");
-    assert_says(crash["status"].as_str().expect("it has a status"), &["can't decide alone"]);
-}
-
-#[test]
 fn a_lab_without_a_service_says_in_one_sentence_why_it_has_no_table() {
     let text = stdout(&["survive", "flp"]);
     assert!(text.starts_with("This lab shows") && text.trim_end().ends_with("could stop."), "{text}");

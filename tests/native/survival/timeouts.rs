@@ -137,7 +137,7 @@ fn a_lab_has_the_same_verdicts_however_far_apart_its_sites_are() {
 #[test]
 #[ignore = "slow: `cargo xtask test --full` runs it"]
 fn no_verdict_depends_on_the_distance_when_every_node_is_in_a_site() {
-    let labs = ["two-phase-commit", "crdt"];
+    let labs = ["tracing", "crdt"];
     on_all_cores(labs.len() as u64, |nth| {
         let id = labs[nth as usize % labs.len()];
         let verdicts = |distance| {

@@ -20,16 +20,8 @@ const HEAVY_LOAD: u64 = 85;
 /// A request hardly ever takes this many times as long as the mean.
 const LONGEST_WORK: u64 = 8;
 
-pub const SERVICE: Service<Balancing> = Service {
-    progress,
-    condition,
-    repairs,
-    reliance,
-    describe,
-    gateway: Some(BALANCER),
-    shortfall,
-    ..Service::new(needs, request, timing)
-};
+pub const SERVICE: Service<Balancing> =
+    Service { progress, condition, repairs, reliance, describe, ..Service::new(needs, request, timing) };
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
     match kind {
@@ -92,10 +84,6 @@ fn condition(world: &World) -> Condition {
 }
 
 /// Overloaded servers still answer every request, however late.
-fn shortfall(world: &World, _: &Observation) -> u64 {
-    matches!(Pool::of(world).trouble(world), Some(Trouble::Panic | Trouble::FailsFast)).into()
-}
-
 fn repairs(world: &World) -> Vec<Repair> {
     if world.config.slow == 1 {
         return Vec::new();
