@@ -127,6 +127,10 @@ pub fn every_counterexample_starts_before_its_actions_and_stops_at_the_violation
         let verdict = verdict.expect("the notice names a property of the lab");
         let due = verdict.violation.map(|violation| violation.when.at).or(verdict.missed_deadline);
         assert_eq!(Some(player.current_instant().at), due, "{what}");
+        assert!(
+            verdict.missed_deadline.is_none() || !player.timeline.is_rewound(),
+            "{what}: it seems to be past"
+        );
     }
 }
 

@@ -3,7 +3,7 @@
 use super::achievement;
 use crate::player::{Player, queries};
 use crate::scenario::verdict::describe_causes;
-use crate::scenario::verdict::{describe_missed_deadline, property_name};
+use crate::scenario::verdict::property_name;
 use netsplit_kit::lab::{Aim, Challenge};
 use netsplit_sim::{Cause, Micros, Violation};
 use netsplit_text::{clock, msg, t, tr};
@@ -168,10 +168,7 @@ impl Notice {
         if let Some(verdict) = queries::missed_deadline(&player.timeline) {
             let label = verdict.property.label;
             let event = player.current_instant().events;
-            let missing = match &verdict.awaited {
-                Some(line) => line.plain_text(player.node_titles()),
-                None => describe_missed_deadline(&verdict, player.node_titles()).unwrap_or_default(),
-            };
+            let missing = verdict.awaited.map_or_default(|line| line.plain_text(player.node_titles()));
             let text =
                 t!("“{property}” didn't become true in time. {missing}", property = label.text(), missing);
             let cause = describe(&verdict.causes);

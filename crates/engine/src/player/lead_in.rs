@@ -54,8 +54,7 @@ pub fn missed_deadline(timeline: &Timeline) -> Option<When> {
 pub fn stop_if_overdue(timeline: &mut Timeline) -> bool {
     let is_overdue = overdue_verdict(timeline.world()).is_some();
     if is_overdue {
-        let here = timeline.current_instant();
-        timeline.branches.current_mut().violations.push(here);
+        timeline.end_in_violation();
     }
     is_overdue
 }

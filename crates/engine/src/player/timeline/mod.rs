@@ -148,6 +148,14 @@ impl Timeline {
         self.current_branch().recording_end
     }
 
+    /// Makes the instant shown a violation at which playback pauses, and the end of the recording.
+    pub(crate) fn end_in_violation(&mut self) {
+        let here = self.current_instant();
+        let branch = self.branches.current_mut();
+        branch.violations.push(here);
+        branch.recording_end = here;
+    }
+
     /// Whether the playhead is before the end of the recording.
     pub fn is_rewound(&self) -> bool {
         self.current_instant() < self.recording_end()

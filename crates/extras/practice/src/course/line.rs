@@ -3,7 +3,7 @@
 use super::{Activity, Contents, Entry};
 use crate::words::is_invisible;
 
-/// What stands in front of a line's words.
+/// What comes before a line's words.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Marker {
     /// `-` or `*`, which never start prose.
