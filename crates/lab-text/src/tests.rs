@@ -41,7 +41,7 @@ fn a_mistake_is_reported_with_its_file_and_line() {
         ("scenes.md", "pause=0", "pause 0", "can't read `pause`"),
         ("scenes.md", "script: lost-ack", "script: lost", "there is no scene called `lost`"),
         ("scenes.md", "```netsplit", "```netspilt", "start a script with"),
-        ("scenes.md", "wait 30 ms", "wait 30 sec", "can't read `wait 30 sec`"),
+        ("scenes.md", "wait 30 ms", "wait 30 days", "can't read `wait 30 days`"),
         ("scenes.md", "wait 30 ms", "wiat 30 ms", "start the line with `do` or `wait`"),
         ("scenes.md", "wait 30 ms", "wait for sent again", "only a lesson can wait for a milestone"),
         ("scenes.md", "do drop B>A#1", "given A name=Ann", "move this line to the start"),
