@@ -25,6 +25,11 @@ impl Producer {
         Producer::default()
     }
 
+    /// Whether the producer would refuse a new record for some partition.
+    pub fn has_full_queue(&self) -> bool {
+        self.queues.iter().any(|queue| queue.len() == QUEUE_MAX)
+    }
+
     pub fn on_workload(&mut self, cx: &mut Context) {
         if is_due(cx.config.rate, false, cx) {
             self.produce(None, cx);

@@ -108,8 +108,13 @@ fn has_stray_consumer(world: &World) -> bool {
     })
 }
 
+fn has_full_buffer(world: &World) -> bool {
+    matches!(world.node(PRODUCER).state, Some(ConsumerGroups::Producer(it)) if it.has_full_queue())
+}
+
 fn condition(world: &World) -> Condition {
-    if needs_rebalance(world) || has_stray_consumer(world) || is_overloaded(world, Group::Audit) {
+    let is_behind = is_overloaded(world, Group::Audit) || has_full_buffer(world);
+    if needs_rebalance(world) || has_stray_consumer(world) || is_behind {
         Condition::Impaired
     } else {
         Condition::Normal
@@ -159,6 +164,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
             t!("The group {name} falls behind.", name = Group::Audit.name()),
             t!("One consumer can't keep up with the whole topic."),
         ),
+        (Partial, _) if has_full_buffer(world) => {
+            Description::new(t!("Some records are refused."), t!("The producer's buffer is full."))
+        }
         (Recovering, _) if is_moving => {
             Description::new(t!("Recovering."), t!("Another broker will lead the partition."))
         }
