@@ -1,4 +1,4 @@
-//! Tests that an example gives the same run and captions however it is typed, or else is refused at the right line.
+//! Tests that an example gives the same run and captions however it is typed, or else an error that names the line.
 
 use netsplit_engine::scenario::Scenario;
 use netsplit_lesson_format::{Action, Block, Inline, Lesson};

@@ -19,7 +19,7 @@ fn are_all_silent(cluster: &Cluster, config: &Config) -> bool {
     cluster.not_ready.len() as u64 == config.nodes
 }
 
-/// With so many silent workers, the fault is probably the control plane's own, or the rest couldn't take their pods.
+/// If most workers are silent, the control plane is probably at fault, or the others couldn't take on their pods.
 pub fn is_eviction_suspended(cluster: &Cluster, config: &Config) -> bool {
     let silent = cluster.not_ready.len() as u64;
     are_all_silent(cluster, config) || silent >= 3 && 100 * silent >= 55 * config.nodes
