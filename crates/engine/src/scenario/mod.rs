@@ -11,7 +11,6 @@ pub mod pair;
 pub mod payload;
 pub mod preset;
 pub mod query;
-mod repeats;
 mod role_binding;
 #[expect(clippy::module_inception, reason = "the scenario is what this folder is about")]
 mod scenario;

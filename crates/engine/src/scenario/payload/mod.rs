@@ -1,7 +1,9 @@
 //! Encodes a scenario as a link of a few dozen characters. The payload is a version byte, a postcard body and
 //! a checksum, in base64url. A playground link contains a whole program, so it is compressed.
 
-use super::{Goal, repeats};
+mod repeats;
+
+use super::Goal;
 use crate::lab::Compression;
 use crate::scenario::{EVENTS_MAX, Scenario};
 use base64::Engine;
