@@ -85,7 +85,7 @@ fn report_prepare(n: u64, slot: u64, can_promise: bool, cx: &mut Context) {
     if !can_promise {
         ran!(cx, "refuse-prepare");
     } else if n > cx.disk.promised {
-        narrate!(cx, story::PROMISES, n, slot);
+        narrate!(cx, story::PROMISES, n);
     }
 }
 

@@ -257,7 +257,7 @@ impl Server {
 
 fn report_prepare(n: u64, slot: u64, cx: &mut Context) {
     ran!(cx, "pick", n, cx.disk.promised);
-    ran!(cx, "prepare", slot => story::PREPARES, n, slot);
+    ran!(cx, "prepare", slot => story::PREPARES, n);
 }
 
 fn report_proposal(slot: u64, cx: &mut Context) {

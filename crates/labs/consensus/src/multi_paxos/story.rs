@@ -3,8 +3,8 @@
 netsplit_sim::story! {
     all STORY;
     HEARS_NOBODY "multi-paxos.hears-nobody" "{0} hasn't heard from a leader for {1}.";
-    PREPARES "multi-paxos.prepares" "{0} tries to lead: it sends prepare #{1} for slot {2} onwards." => "prepare";
-    PROMISES "multi-paxos.promises" "{0} promises to accept nothing below #{1} from slot {2} onwards.";
+    PREPARES "multi-paxos.prepares" "{0} tries to lead: one prepare #{1} covers all open slots." => "prepare";
+    PROMISES "multi-paxos.promises" "{0} promises to accept nothing below #{1}, in any slot.";
     REFUSES "multi-paxos.refuses" "{0} refuses {2}'s request #{1}: it has already promised #{3}." => "refused";
     LEADS "multi-paxos.leads" "{0} leads with {2} of {3} promises: commands now skip phase 1." => "leader elected";
     TAKES_OVER "multi-paxos.takes-over" "{0} adopts {1} for slot {2}: that command might already be chosen." => "taken over" => "adopted";
