@@ -59,6 +59,7 @@ pub fn handlers_report_only_known_lines_with_their_values_and_leave_the_run_unch
         run.shown = When { events: world.when().events, ..run.shown };
         run.play(&mut *unobserved, None);
         assert_eq!(unobserved.digest(), world.digest(), "{:?}", run.scene);
+        assert_eq!(unobserved.run_hash(), world.run_hash(), "{:?}", run.scene);
     }
     let placeholders =
         |line: &Line| spans(line.text).iter().filter_map(|span| span.value).max().map_or(0, |n| n + 1);

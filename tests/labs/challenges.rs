@@ -253,7 +253,7 @@ fn an_invalid_goal_is_rejected_with_the_valid_options() {
 fn published_goals_stay_readable() {
     let links = include_str!("../golden/links.txt").lines().filter(|line| line.starts_with("Ag"));
     let goals: Vec<_> = links
-        .map(|line| link::decode(line.split(' ').next().expect("a payload")).expect("it was published"))
+        .map(|line| link::decode(line).expect("it was published"))
         .map(|scenario| {
             (scenario.goal.expect("version 2 has a goal"), scenario.caption, scenario.inputs.len())
         })

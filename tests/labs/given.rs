@@ -3,7 +3,7 @@
 use netsplit_catalogue::{examples, link};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
-use netsplit_engine::scenario::{Scenario, preset};
+use netsplit_engine::scenario::{RunCheck, Scenario, preset};
 use netsplit_engine::search::outcomes::{OutcomeSearch, Possibility};
 use netsplit_lessons::example::{NodeForm, Start};
 use netsplit_sim::{
@@ -101,7 +101,7 @@ fn assert_answers_are_true(run: &Scenario) {
             let context = format!("{}: {:?} in #/m/{}", question.id, outcome.answer, link::encode(shown));
             assert!(!candidate.is_impossible, "{context} was called impossible: {}", candidate.reason);
             let world = played(&link::decode(&link::encode(shown)).expect("the link is intact"));
-            assert_eq!(Some(world.digest() as u32), shown.digest, "{context}");
+            assert_eq!(Some(RunCheck::of(&*world)), shown.run_check, "{context}");
             assert_eq!((question.answer)(&*world).as_ref(), Some(&outcome.answer), "{context}");
         }
     }

@@ -20,6 +20,7 @@ const TERMS: &[&str] =
 /// The final state of a scene: its digest, story, transcript and frame.
 struct End {
     digest: u64,
+    run_hash: u32,
     ids: Vec<&'static str>,
     told: Vec<String>,
     transcript: String,
@@ -31,6 +32,7 @@ fn play(lab: &'static Lab, scene: &'static Scene) -> End {
     let names = world.node_names();
     End {
         digest: world.digest(),
+        run_hash: world.run_hash(),
         ids: trace.story.iter().map(|told| told.line.id).collect(),
         // Skip lines about external inputs, which the transcript reports separately.
         told: trace
@@ -81,7 +83,7 @@ pub fn every_scene_runs_the_same_in_every_language_with_no_common_english_words(
             let name = format!("{code}: {} {}", lab.about.id, scene.id);
             let played = play(lab, scene);
             assert!(tells_all(&played) && tells_all(wanted), "{name}");
-            assert_eq!(played.digest, wanted.digest, "{name}");
+            assert_eq!((played.digest, played.run_hash), (wanted.digest, wanted.run_hash), "{name}");
             assert_eq!(played.ids, wanted.ids, "{name}");
             let wrong = |text: &String| text.contains('{') || is_english(text);
             let said = played.told.iter().cloned().chain(words(&played.frame)).filter(wrong);

@@ -57,7 +57,7 @@ pub fn the_embed_placeholders_are_up_to_date(lab: &'static Lab) {
     let id = lab.about.id;
     let Ok(Route::Lab(mut scenario)) = route::parse(&format!("#/{id}")) else { panic!("{id} doesn't open") };
     scenario.shown = When::after_all_events_at(1_000 * MS);
-    scenario.digest = None;
+    scenario.run_check = None;
     let player = player_of(&scenario);
     let wide = differences_in_both_themes(&format!("figures/{id}"), &player, (720.0, 330.0));
     let narrow = differences_in_both_themes(&format!("figures/{id}-narrow"), &player, (360.0, 520.0));

@@ -61,7 +61,7 @@ fn violated(run: &Scenario) -> Vec<&'static str> {
 fn is_true(line: &str, rule: &str) -> bool {
     let link = line.split_once("#/m/").and_then(|(_, link)| link::decode(link).ok());
     let Some(run) = link else { return false };
-    let mut with_it = Scenario { digest: None, ..run.clone() };
+    let mut with_it = Scenario { run_check: None, ..run.clone() };
     with_it.settings.retain_values(|(key, _)| key != rule);
     let says = |property: &&str| line.contains(&format!(": {property}, in schedule "));
     line.contains(&format!(" by {} inputs: ", run.inputs.len()))

@@ -20,7 +20,7 @@ fn check(args: &[&str]) -> (Option<i32>, String, String) {
 
 const GOOD: &str = r#"{ "version": 1, "lab": "raft", "inputs": [ { "at_ms": 5, "do": "kill n1" } ], "show": { "at_ms": 9 } }"#;
 
-/// Returns a valid link from the golden file, including its digest.
+/// Returns a valid link from the golden file, including its check.
 fn link() -> String {
     let kept = include_str!("../golden/links.txt");
     format!("https://example.org/#/m/{}", kept.split_whitespace().next().expect("there is one"))

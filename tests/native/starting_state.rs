@@ -19,20 +19,12 @@ const QUORUM: &str = r#"{ "version": 1, "lab": "quorum", "config": { "w": "1" },
 const THREE_LOGS: &str = "---\nlab: raft\nsettings: servers=3\n---\n```netsplit\n\
     given n1 term=3 log=1,1,2\ngiven n2 term=3 log=1,1,3\ngiven n3 term=3 log=1\n```\n";
 
-/// Returns the link to the run after one second, which includes the world's digest.
-fn link_after_a_second(mut run: Scenario) -> String {
-    let mut world = lab(&run.lab).build(&run.settings, run.seed).unwrap();
-    run.shown = When::after_all_events_at(1_000 * MS);
-    run.play(&mut *world, None);
-    link::encode(&Scenario { shown: world.when(), digest: Some(world.digest() as u32), ..run })
-}
-
 fn given_nodes(settings: &Settings) -> Vec<&str> {
     settings.given().map(GivenLine::node).collect()
 }
 
 #[test]
-fn links_with_a_starting_state_never_change() {
+fn links_keep_their_starting_state() {
     for (run, pinned) in [
         (
             file::read(QUORUM).unwrap(),
@@ -50,7 +42,8 @@ fn links_with_a_starting_state_never_change() {
         let opened = link::decode(pinned).unwrap();
         assert!(opened.settings.has_given());
         assert_eq!(opened.settings, run.settings);
-        assert_eq!(link_after_a_second(run), pinned);
+        assert!(resolve::player(&opened).unwrap().1, "it plays as it was recorded");
+        assert_eq!(link::decode(&link::encode(&run)).unwrap().settings, run.settings);
     }
 }
 

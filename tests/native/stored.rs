@@ -1,6 +1,7 @@
 //! Tests that links, scenario files and lessons that people have stored still open with the same meaning
 //! (docs/contributing/formats.md).
 
+mod checks;
 mod lesson;
 pub mod run;
 pub mod samples;
@@ -76,4 +77,12 @@ fn links_to_examples_keep_their_meaning() {
     assert_meanings_hold("example-links", |address| {
         lesson::describe(&link::text_in(address.trim()).ok_or("it isn't a link to an example")??)
     });
+}
+
+#[test]
+fn capitals_in_a_scenario_files_settings_give_the_same_run() {
+    let read = |key: &str| {
+        file::read(&format!(r#"{{ "version": 1, "lab": "raft", "config": {{ "clients": 1, "{key}": 3 }} }}"#))
+    };
+    assert_eq!(read("Servers").expect("it opens"), read("servers").expect("it opens"));
 }

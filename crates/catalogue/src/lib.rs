@@ -1,6 +1,7 @@
 //! The labs, lessons and languages that Netsplit ships, loaded on demand. Links, URLs and scenario files name
 //! a lab by its id, so they are read here too.
 
+mod corrections;
 pub mod examples;
 pub mod file;
 pub mod find;

@@ -1,10 +1,10 @@
 //! Encodes and decodes the link [`payload`] of any lab. Only the playground's links are compressed.
 
-use crate::labs;
+use crate::{corrections, labs};
 use netsplit_engine::extras::PLAYGROUND_PREFIX;
 use netsplit_engine::lab::Compression;
-use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::payload::{self, LinkError};
+use netsplit_engine::scenario::{RunCheck, Scenario};
 
 /// Encodes a scenario as a link payload.
 pub fn encode(scenario: &Scenario) -> String {
@@ -21,7 +21,11 @@ pub fn decode(text: &str) -> Result<Scenario, LinkError> {
     if compression.is_none() && payload::is_compressed(text) {
         return Ok(Scenario { lab: PLAYGROUND_PREFIX.to_owned(), ..Scenario::default() });
     }
-    payload::decode(text, compression)
+    let mut scenario = payload::decode(text, compression)?;
+    if scenario.run_check == Some(RunCheck::EventCount) && corrections::affect(&scenario) {
+        scenario.run_check = Some(RunCheck::Outdated);
+    }
+    Ok(scenario)
 }
 
 pub(crate) fn compression_for(scenario: &Scenario) -> Option<Compression> {

@@ -17,7 +17,7 @@ pub struct Run {
 impl Run {
     pub(crate) fn replay(lab: &'static Lab, code: &str) -> Result<Self, SearchError> {
         let run = Run::play(lab, payload::decode(code, None)?)?;
-        if run.scenario.digest.is_none_or(|digest| digest == run.world.digest() as u32) {
+        if run.scenario.is_repeated_by(&*run.world) {
             return Ok(run);
         }
         // The protocol has changed, so the recorded numbers of events no longer apply.

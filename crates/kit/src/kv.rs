@@ -58,7 +58,7 @@ impl Op {
     }
 
     /// Stands for the command of a log entry that an example has given without one. No reader sees any effect of
-    /// it. To a digest it is a write of `id`, such as `3.5` for entry 5 of term 3, because links record it so.
+    /// it. Its `id`, such as `3.5` for entry 5 of term 3, tells it from other entries.
     pub fn placeholder(id: &str) -> Self {
         Op { is_placeholder: true, ..Op::write("x", id) }
     }

@@ -188,6 +188,9 @@ pub trait Sim: Any {
     fn fork(&self) -> Box<dyn Sim>;
     /// A hash of the whole state: equal states have equal digests, on every machine.
     fn digest(&self) -> u64;
+    /// A hash of what has happened so far. Unlike the digest, it stays the same for as long as the protocol behaves the
+    /// same, so links store it.
+    fn run_hash(&self) -> u32;
     /// Truncates `trace` to the current instant. The trace must come from this run or from a run with the
     /// same prefix.
     fn truncate_trace(&self, trace: &mut Trace);

@@ -82,10 +82,8 @@ impl<P: Protocol> NodeState<P> {
 
 /// A protocol's logic: the nodes that take part, and how each node handles events.
 ///
-/// The simulator compares states by their serialised bytes: for a link's digest, to tell whether a handler has
-/// written to its disk, and in the model checker. Adding or reordering a field therefore changes the digest, and
-/// older links then say that another version recorded them. A field with `#[serde(skip)]` is invisible to all
-/// three, so skip only what is derived or merely displayed.
+/// The simulator compares states by their serialised bytes, for example to tell whether a handler has written to its
+/// disk. A field with `#[serde(skip)]` is invisible to it, so skip only what is derived or merely displayed.
 pub trait Protocol: Clone + Serialize + std::fmt::Debug + 'static {
     /// Kinds of node: server, client, coordinator…
     type Kind: Copy + std::fmt::Debug;

@@ -55,7 +55,7 @@ impl Changes {
         if keeps_settings && new.seed == old.seed {
             return Ok(new);
         }
-        new.digest = None;
+        new.run_check = None;
         if new.shown != When::default() {
             new.shown = When::after_all_events_at(new.shown.at);
         }

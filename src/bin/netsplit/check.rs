@@ -50,7 +50,7 @@ struct Entry {
 enum Outcome {
     Scenario {
         scenario: Box<Scenario>,
-        /// Whether the replay matches the recorded digest; `None` if the scenario has no digest.
+        /// Whether the replay repeats the recording; `None` if the scenario has no check.
         faithful: Option<bool>,
     },
     Lesson(Box<Lesson>),
@@ -169,9 +169,9 @@ fn moment(text: &str) -> Outcome {
     }
 }
 
-/// Replays a valid scenario to see whether the run matches the recorded digest.
+/// Replays a valid scenario to see whether the run repeats the recording.
 fn replay(scenario: Scenario) -> Outcome {
-    let faithful = scenario.digest.map(|_| resolve::player(&scenario).map(|(_, faithful)| faithful));
+    let faithful = scenario.run_check.map(|_| resolve::player(&scenario).map(|(_, faithful)| faithful));
     match faithful.transpose() {
         Ok(faithful) => Outcome::Scenario { scenario: Box::new(scenario), faithful },
         Err(why) => Outcome::Mistake(why.to_string()),

@@ -167,7 +167,7 @@ impl Which {
         let mut scenario = self.scenario()?;
         if let Some(text) = time {
             scenario.shown = When::after_all_events_at(parse_time(option, text)?);
-            scenario.digest = None;
+            scenario.run_check = None;
         } else if scenario.shown == When::default() {
             scenario.shown = When::after_all_events_at(end(&scenario));
         }

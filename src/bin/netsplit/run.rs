@@ -12,7 +12,7 @@ use netsplit_draw::text_export;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::scenario::verdict::{describe_missed_deadline, describe_status, explanations};
-use netsplit_engine::scenario::{EVENTS_MAX, Scenario, is_stale, transcript};
+use netsplit_engine::scenario::{EVENTS_MAX, RunCheck, Scenario, is_stale, transcript};
 use netsplit_engine::status::{service_status, status_of};
 use netsplit_sim::{
     FormattedMs, MS, Micros, Panel, ServiceState, Sim, Status, StoryRecord, Trace, Value, Verdict, When,
@@ -76,7 +76,7 @@ struct Ran {
     scenario: Scenario,
     world: Box<dyn Sim>,
     outline: Trace,
-    /// Whether the run matches the recorded digest, if there is one.
+    /// Whether the run repeats the recording, if there was one.
     faithful: bool,
 }
 
@@ -149,17 +149,15 @@ fn ran(mut scenario: Scenario) -> Result<Ran, String> {
     let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
     let mut outline = Trace::milestones_only();
     play_in_slices(&scenario, &mut *world, &mut outline);
-    let digest = world.digest();
-    // An interrupted run hasn't reached the moment that the recorded digest belongs to.
-    let faithful =
-        progress::is_interrupted() || scenario.digest.is_none_or(|recorded| recorded == digest as u32);
+    // An interrupted run hasn't reached the moment that the check belongs to.
+    let faithful = progress::is_interrupted() || scenario.is_repeated_by(&*world);
     if !faithful && is_stale(world.when(), scenario.shown) {
         let by_time =
-            Scenario { shown: When::after_all_events_at(scenario.shown.at), digest: None, ..scenario };
+            Scenario { shown: When::after_all_events_at(scenario.shown.at), run_check: None, ..scenario };
         return Ok(Ran { faithful, ..ran(by_time)? });
     }
     scenario.shown = world.when();
-    scenario.digest = Some(digest as u32);
+    scenario.run_check = Some(RunCheck::of(&*world));
     Ok(Ran { lab, scenario, world, outline, faithful })
 }
 

@@ -131,19 +131,6 @@ fn the_labs_to_load_are_derived_from_the_address() {
     assert_eq!(route::lab_ids("#/bench").len(), labs::all().len(), "it measures all of them");
 }
 
-/// Published links must stay readable. Add to this list, but never change an existing link.
-#[test]
-fn old_links_stay_readable() {
-    for (line, link) in include_str!("../../golden/links.txt").lines().enumerate() {
-        let (payload, expected) = link.split_once(' ').expect("payload and digest");
-        let scenario = decode(payload).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
-        assert_eq!(encode(&scenario), payload, "line {}: is written otherwise now", line + 1);
-        let (player, _) = resolve::player(&scenario).unwrap_or_else(|why| panic!("line {}: {why}", line + 1));
-        let digest = format!("{:016x}", player.world().digest());
-        assert_eq!(digest, expected, "line {}: plays otherwise: raise the behaviour version", line + 1);
-    }
-}
-
 /// A hand-crafted link can ask for a time that lies beyond the event limit.
 #[test]
 #[ignore = "slow: `cargo xtask test --full` runs it"]

@@ -197,7 +197,7 @@ fn a_replay_that_stops_at_a_command_does_not_delay_the_next_input() {
 fn a_new_seek_cancels_what_was_to_follow_an_unfinished_one() {
     let mut player = player(3);
     let shown = When::after_all_events_at(8_000 * MS);
-    let run = Scenario { shown, digest: None, ..queries::to_scenario(&player.timeline) };
+    let run = Scenario { shown, run_check: None, ..queries::to_scenario(&player.timeline) };
     let earliest = When::after_all_events_at(0);
     start_slice(hasty);
     in_slices(|| player.play_scenario_as_new_branch(player.lab(), &run, String::new(), earliest))

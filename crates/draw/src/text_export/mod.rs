@@ -19,7 +19,7 @@ use netsplit_sim::When;
 /// Fails if the scenario is invalid for its lab.
 pub fn play_scenario(lab: &'static Lab, scenario: &Scenario) -> Result<Player, ScenarioError> {
     stop_slicing();
-    let start = Scenario { shown: When::default(), digest: None, ..scenario.clone() };
+    let start = Scenario { shown: When::default(), run_check: None, ..scenario.clone() };
     let (mut player, _) = Player::from_scenario(lab, &start)?;
     player.timeline.set_detailed_events_max(u64::MAX);
     player.seek(scenario.shown);

@@ -230,7 +230,7 @@ impl Playback {
         if !is_bare || lab.capabilities.search == SearchMethod::OwnTests {
             player.timeline.start_work();
         }
-        player.pace.set_playing(scenario.digest.is_none() && fell_short.is_none());
+        player.pace.set_playing(scenario.run_check.is_none() && fell_short.is_none());
         if player.pace.is_playing() {
             player.narrator.begin_in_silence(&player.timeline);
         } else if !player.timeline.is_catching_up() {

@@ -78,11 +78,10 @@ impl Player {
         let shown = When { events: shown.events.min(EVENTS_MAX), ..shown };
         let mut player = Player::from_recording(setup, scenario.inputs.clone(), shown)?;
         if let Some(catch_up) = &mut player.timeline.catch_up {
-            catch_up.digest = scenario.digest;
+            catch_up.run_check = scenario.run_check;
             return Ok((player, true));
         }
-        let faithful =
-            scenario.digest.is_none_or(|digest| digest == player.timeline.playhead.digest() as u32);
+        let faithful = scenario.is_repeated_by(player.world());
         if !faithful && is_stale(player.current_instant(), scenario.shown) {
             player.seek_time(shown.at);
         }

@@ -12,6 +12,7 @@ pub mod payload;
 pub mod preset;
 pub mod query;
 mod role_binding;
+mod run_check;
 #[expect(clippy::module_inception, reason = "the scenario is what this folder is about")]
 mod scenario;
 pub mod silence;
@@ -25,6 +26,7 @@ pub use goal::{CAPTION_MAX, Goal};
 pub use limits::{ActionKind, BrokenLimit, LimitError, Limits};
 pub use origin::Origin;
 pub use role_binding::RoleBinding;
+pub use run_check::RunCheck;
 pub use scenario::{
     EVENTS_MAX, INPUTS_MAX, Scenario, ScenarioError, has_reached, is_next_step_by_hand, is_stale,
 };

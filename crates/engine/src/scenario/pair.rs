@@ -117,7 +117,7 @@ fn translate_inputs(
 
 /// Returns a copy of `run` for a comparison, rewound to the start and with its goal removed.
 pub fn from_start(run: &Scenario) -> Scenario {
-    Scenario { shown: When::default(), digest: None, goal: None, ..run.clone() }
+    Scenario { shown: When::default(), run_check: None, goal: None, ..run.clone() }
 }
 
 /// Restarts both runs with only the left run's scripted inputs. If `seed` is given, the runs instead use that

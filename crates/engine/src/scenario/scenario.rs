@@ -4,7 +4,7 @@ use super::goal::{CAPTION_MAX, Goal, PAR_MAX};
 use super::text::TextError;
 use crate::extras::LeftOut;
 use crate::lab::{Lab, RejectedInput, Settings};
-use crate::scenario::DryRun;
+use crate::scenario::{DryRun, RunCheck};
 use netsplit_sim::{Input, Micros, RunOutcome, SettingError, Sim, TimedInput, Trace, When};
 use netsplit_text::{t, tn};
 
@@ -29,9 +29,8 @@ pub struct Scenario {
     /// [`When::after_all_events_at`].
     pub inputs: Vec<TimedInput>,
     pub shown: When,
-    /// The low half of the world's digest at the instant shown, used to detect a replay that differs from the
-    /// recording.
-    pub digest: Option<u32>,
+    /// Only the recording of a moment has a check. Such a scenario opens paused.
+    pub run_check: Option<RunCheck>,
     /// A plain-text caption to show beside the run, at most [`CAPTION_MAX`] characters long.
     pub caption: String,
     /// The goal, if the scenario is a challenge.

@@ -2,7 +2,7 @@
 //! causes.
 
 use crate::lab::{Lab, SearchMethod, Settings};
-use crate::scenario::{Scenario, payload};
+use crate::scenario::{RunCheck, Scenario, payload};
 use netsplit_sim::{
     FormattedMs, Input, Micros, PropertyKind, PropertyStatus, RunOutcome, Sim, TimedInput, Verdict, When,
 };
@@ -278,7 +278,7 @@ impl SearchBase {
             settings: trial.settings.clone(),
             seed: trial.seed,
             shown,
-            digest: Some(outcome.world.digest() as u32),
+            run_check: Some(RunCheck::of(&*outcome.world)),
             ..Scenario::default()
         };
         if let Some(moment) = &self.moment {

@@ -5,7 +5,7 @@
 
 use super::schedule::Plan;
 use crate::lab::{Lab, Settings};
-use crate::scenario::{Scenario, ScenarioError};
+use crate::scenario::{RunCheck, Scenario, ScenarioError};
 use netsplit_kit::lab::{Candidate, ExampleCode, Faults, Question, Schedule};
 use netsplit_sim::{
     Health, Input, Micros, NodeId, Probability, RandomStream, RunOutcome, Sim, TimedInput, Value, When,
@@ -148,7 +148,7 @@ impl OutcomeSearch {
             self.found[place] = Some(Scenario {
                 inputs: [&self.scenario.inputs[..], &inputs].concat(),
                 shown: world.when(),
-                digest: Some(world.digest() as u32),
+                run_check: Some(RunCheck::of(&*world)),
                 ..self.scenario.clone()
             });
         }

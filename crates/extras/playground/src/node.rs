@@ -47,10 +47,7 @@ pub struct Node {
     /// number in the simulator.
     operations: Vec<(u32, u32)>,
     /// The open operations that are a compare-and-set, by their numbers in the JavaScript code.
-    #[serde(skip)]
     comparisons: Vec<u32>,
-    /// Left out if there are none, so that older links keep their digests.
-    #[serde(skip_serializing_if = "Timers::is_empty")]
     timers: Timers,
     #[serde(skip)]
     pub look: Rc<Look>,
@@ -67,8 +64,7 @@ pub struct Disk {
     /// The next operation number. Numbers aren't reused after a restart, because a late reply might still
     /// carry an old one.
     next_operation: u32,
-    /// The number of steps that this node has used. It is left out of the digest, so that old links stay
-    /// valid if the interpreter gets faster.
+    /// The number of steps that this node has used. Counting them is no write to its disk.
     #[serde(skip)]
     pub steps: u64,
     #[serde(skip)]

@@ -13,8 +13,7 @@ const NO_DATA: &str = "{}";
 #[derive(Clone, Copy, Debug, PartialEq, Serialize)]
 pub struct Timer {
     pub handler: HandlerName,
-    /// Stands for the timer's key. It is left out if there is none, so that older links keep their digests.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// Stands for the timer's key.
     number: Option<u16>,
 }
 
@@ -37,10 +36,6 @@ struct Entry {
 pub struct Timers(Vec<Entry>);
 
 impl Timers {
-    pub fn is_empty(&self) -> bool {
-        self.0.is_empty()
-    }
-
     /// Replaces the timer with this handler and key, and returns the timer that the simulator has to set.
     pub fn set(&mut self, handler: HandlerName, key: Option<&str>, data: &str) -> Result<Timer, Mistake> {
         let timer = self.cancel(handler, key).unwrap_or_else(|| self.unused(handler));

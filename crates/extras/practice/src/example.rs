@@ -44,7 +44,7 @@ pub fn address(task: Task, index: usize) -> Option<String> {
 
 fn run_in(address: &str) -> Option<Scenario> {
     let run = link::decode(address.strip_prefix(&payload::moment_address(""))?).ok()?;
-    Some(Scenario { scene: None, digest: None, ..run })
+    Some(Scenario { scene: None, run_check: None, ..run })
 }
 
 fn player(run: &Scenario) -> Option<Player> {

@@ -2,7 +2,7 @@
 
 use netsplit_catalogue::route;
 use netsplit_engine::lab::Lab;
-use netsplit_engine::scenario::{CAPTION_MAX, Scenario};
+use netsplit_engine::scenario::{CAPTION_MAX, RunCheck, Scenario};
 use netsplit_sim::{Input, Micros, NodeId, RunOutcome, Setting, Sim, TimedInput, Trace, Value, When};
 use std::rc::Rc;
 
@@ -100,11 +100,11 @@ pub fn link_to(lab: &Lab, scenario: &Scenario, caption: &str) -> String {
     address(scenario, &*world, caption)
 }
 
-/// Builds the link to a moment. Including the digest makes the link open paused.
+/// Builds the link to a moment. Including the check makes the link open paused.
 fn address(scenario: &Scenario, moment: &dyn Sim, caption: &str) -> String {
     let shown = moment.when();
-    let digest = Some(moment.digest() as u32);
-    route::address(&Scenario { shown, digest, caption: shortened(caption), ..scenario.clone() })
+    let run_check = Some(RunCheck::of(moment));
+    route::address(&Scenario { shown, run_check, caption: shortened(caption), ..scenario.clone() })
 }
 
 /// Truncates `text` to as many whole sentences as fit in a caption.

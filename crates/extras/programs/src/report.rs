@@ -23,6 +23,8 @@ pub struct Report {
     pub error: Option<ProgramError>,
     /// A hash of the final state, which covers every line that a node has read or sent.
     pub digest: u64,
+    /// The check for a link to the end of the run.
+    pub run_hash: u32,
     /// See [`Test::work`](crate::Test::work).
     pub work: u64,
     /// What the driver did to the world. The list stops once it is too long for a scenario.

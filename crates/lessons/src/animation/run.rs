@@ -19,7 +19,7 @@ const VIOLATION_SECONDS: f64 = 3.0;
 /// Returns the address at which the page plays a run from the time `from`, or else from its opening.
 pub fn address(scenario: &Scenario, from: Option<Micros>) -> String {
     let shown = from.map_or_default(When::after_all_events_at);
-    let run = Scenario { shown, digest: None, ..scenario.clone() };
+    let run = Scenario { shown, run_check: None, ..scenario.clone() };
     // A scene has a short address, which says what it is.
     let is_same = |address: &String| {
         let Ok(route::Route::Lab(opened)) = route::parse(address) else { return false };
@@ -49,7 +49,7 @@ impl RunPlayback {
         until: Option<When>,
         figure: &Figure,
     ) -> Result<Self, AnimationError> {
-        let mut scenario = Scenario { digest: None, ..scenario.clone() };
+        let mut scenario = Scenario { run_check: None, ..scenario.clone() };
         let lab = resolve::check(&scenario).map_err(unplayable)?;
         let opening = Setup::from_scenario(lab, &scenario).opening_for_reader(&scenario.inputs);
         scenario.shown = from.map_or(opening, When::after_all_events_at);

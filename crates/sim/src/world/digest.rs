@@ -1,4 +1,5 @@
-//! The digest: a fingerprint of the state, which reveals that two runs have diverged.
+//! The digest: a fingerprint of the state, which reveals that two runs of one build have diverged. It
+//! depends on how the state is laid out, so nothing stores it.
 //!
 //! It leaves out the protocol's settings, the order of a paused node's backlog, a command that waits for a stalled
 //! disk, and fields that a protocol doesn't serialise. A difference in those shows only once it has had an effect.
@@ -9,10 +10,6 @@ use super::nodes::append_serialized;
 use crate::collections::sorted::sorted_indices;
 use crate::ids::{Micros, NodeId};
 use serde::Serialize;
-use std::hash::Hasher;
-
-/// The hash seed. Changing it would make every published link report "recorded by another version".
-const SEED: u64 = 0x6e65_7473_706c_6974;
 
 /// The part of a node's state that is hashed after its slot and before its timers.
 #[derive(Serialize)]
@@ -48,10 +45,7 @@ impl Engine {
             }
             let links: Vec<(NodeId, u64)> = runtime.messages_sent_per_link().collect();
             bytes = append_serialized(&links, bytes);
-            // A working disk adds nothing, so that older links keep their digests.
-            if let Some(stall) = &runtime.stall {
-                bytes = append_serialized(&stall.is_blocking, bytes);
-            }
+            bytes = append_serialized(&runtime.stall.as_ref().map(|stall| stall.is_blocking), bytes);
         }
         let flights = self.flights.iter().enumerate();
         let flights: Vec<_> = flights.filter_map(|(slot, flight)| Some((slot, flight.as_ref()?))).collect();
@@ -62,8 +56,6 @@ impl Engine {
                 append_serialized(&(flight.name, flight.due), bytes),
             );
         }
-        let mut hash = twox_hash::XxHash64::with_seed(SEED);
-        hash.write(&bytes);
-        hash.finish()
+        twox_hash::XxHash64::oneshot(0, &bytes)
     }
 }

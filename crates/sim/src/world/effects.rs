@@ -112,6 +112,7 @@ impl Engine {
     }
 
     fn end_operation(&mut self, number: u32, outcome: Outcome) {
+        self.run_hash.add_result(&outcome);
         let operation = self.history.get_mut(number as usize);
         if let Some(operation) = operation.or_else(|| self.forgotten.pending_operation_mut(number)) {
             operation.ended = Some((self.now, outcome));
@@ -169,6 +170,7 @@ impl Engine {
             // Ignore violations of properties that are disabled by the settings.
             if !is_recorded && self.protocol.is_property_enabled(property) {
                 let violation = Violation { property, when: self.when(), nodes, line };
+                self.run_hash.add_violation();
                 self.violations.push((violation, self.causes_for(property)));
                 self.unexpected_violations += usize::from(!self.protocol.is_violation_expected(property));
             }
@@ -235,9 +237,8 @@ impl Engine {
         link.sent += 1;
         let name = MessageId { from, to, nth: link.sent, copy: 0 };
         let message = MessageLocation::Sent { nth, last: true };
-        // Only delay rules need the message kind, so skip the lookup if there are none.
-        let has_rules = !self.network.rules.is_empty() || !self.network.usual.is_empty();
-        let kind = if has_rules { self.protocol.message_style(message).kind.id() } else { "" };
+        let kind = self.protocol.message_style(message).kind.id();
+        self.run_hash.add_message(to, kind);
         let unreliable = self.network.config.loss > 0 || self.network.config.duplicate > 0;
         if self.protocol.link_kind() != LinkKind::Datagram || !unreliable {
             let draw = MessageRandomDraws::delay_draw(self.seed, from, to, name.nth);

@@ -2,6 +2,7 @@
 
 use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
 use super::live::InputTimes;
+use super::run_hash::RunHash;
 use super::runtime::{NodeRuntime, TimerSlot};
 use crate::assumptions::{FaultHistory, Risk};
 use crate::cause::Cause;
@@ -89,6 +90,7 @@ pub(super) struct Engine<T: ?Sized = dyn ErasedProtocol> {
     pub events: u64,
     pub messages: u64,
     pub inputs: u64,
+    pub run_hash: RunHash,
     pub network: Network,
     pub queue: Queue,
     pub flights: Vec<Option<InFlightMessage>>,
@@ -163,6 +165,7 @@ impl<T> Engine<T> {
             events: 0,
             messages: 0,
             inputs: 0,
+            run_hash: RunHash::default(),
             network,
             queue,
             flights: Vec::new(),
@@ -447,6 +450,7 @@ impl Engine {
             runtime.clock.tick(node);
         }
         self.events += 1;
+        self.run_hash.add_event(self.now, node);
         let local = HandlerCallContext {
             now: runtime.skew.local_time(self.now),
             timestamp,

@@ -13,6 +13,7 @@ mod live;
 mod nodes;
 mod picture;
 mod risks;
+mod run_hash;
 mod runtime;
 mod timeout;
 mod view;

@@ -233,6 +233,10 @@ impl<P: ProtocolView> Sim for World<P> {
         World::digest(self)
     }
 
+    fn run_hash(&self) -> u32 {
+        self.0.run_hash.at(World::when(self))
+    }
+
     fn truncate_trace(&self, trace: &mut Trace) {
         self.engine().truncate_trace(trace);
     }

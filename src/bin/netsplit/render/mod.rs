@@ -128,7 +128,7 @@ fn comparison(args: &Args, runs: [Scenario; 2]) -> Result<SvgFile, String> {
     let end = When::after_all_events_at(runs.iter().map(crate::common::end).max().unwrap_or_default());
     let [left, right] = runs.map(|run| {
         let saved = Some(run.shown).filter(|shown| *shown != When::default());
-        player(args, Scenario { shown: at.or(saved).unwrap_or(end), digest: None, ..run })
+        player(args, Scenario { shown: at.or(saved).unwrap_or(end), run_check: None, ..run })
     });
     let (left, figure) = left?;
     Ok(export::comparison([&left, &right?.0], &how, &figure.highlights(Highlights::default())))

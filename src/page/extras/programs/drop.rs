@@ -172,7 +172,7 @@ fn replay_address(id: &LabId) -> Option<String> {
         (queries::to_scenario(&player.timeline), player.pace.is_playing() || player.world().is_stuck())
     } else {
         let run = link::decode(platform::hash().strip_prefix("#/m/")?.split('?').next()?).ok()?;
-        let plays = run.digest.is_none();
+        let plays = run.run_check.is_none();
         (run, plays)
     };
     // A caption describes what the old build did.

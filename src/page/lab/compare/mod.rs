@@ -75,7 +75,7 @@ impl Component for ComparePage {
         let Route::Compare(runs) = &*ctx.props().route else {
             unreachable!("this page is only opened by a comparison's route")
         };
-        let fresh = runs.iter().all(|run| run.digest.is_none());
+        let fresh = runs.iter().all(|run| run.run_check.is_none());
         start_slice(platform::now);
         let (pair, faithful) =
             in_slices(|| resolve::pair(runs)).expect("the route was checked when it was parsed");

@@ -2,13 +2,13 @@
 
 use crate::lab::Settings;
 use crate::player::timeline::Timeline;
-use crate::scenario::{Scenario, payload};
+use crate::scenario::{RunCheck, Scenario, payload};
 
 /// Returns the scenario of the current branch, at the instant shown (or the target instant, while catching up).
 pub fn to_scenario(timeline: &Timeline) -> Scenario {
-    let here = || timeline.playhead.quick_digest().map(|digest| digest as u32);
-    let digest = timeline.catch_up.as_ref().map_or_else(here, |catch_up| catch_up.digest);
-    Scenario { shown: timeline.destination(), digest, ..timeline.current_branch().scenario() }
+    let here = || Some(RunCheck::of(timeline.world()));
+    let run_check = timeline.catch_up.as_ref().map_or_else(here, |catch_up| catch_up.run_check);
+    Scenario { shown: timeline.destination(), run_check, ..timeline.current_branch().scenario() }
 }
 
 /// Returns the URL of the instant shown.

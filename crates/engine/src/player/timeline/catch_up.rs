@@ -5,6 +5,7 @@ use super::playhead::{Playhead, at_least_first_event};
 use super::replay::Replay;
 use super::retention::{DETAILED_EVENTS_BEFORE_PLAYHEAD, Section, end_of_details, prune_trace};
 use crate::player::slices::{EVENTS_BETWEEN_CHECKS, is_slice_over};
+use crate::scenario::RunCheck;
 use netsplit_sim::{Micros, When};
 
 /// The result of catching up.
@@ -12,7 +13,7 @@ use netsplit_sim::{Micros, When};
 pub struct Arrival {
     /// The requested time, in µs. The run might have stopped earlier.
     pub asked: Micros,
-    /// Whether the run matches the digest recorded in its link.
+    /// Whether the run passes the check in its link.
     pub is_faithful: bool,
 }
 
@@ -29,8 +30,8 @@ pub struct CatchUp {
     /// The instant that will eventually be shown. It can be earlier than `target`, because the player might
     /// rewind on arrival.
     pub moment: When,
-    /// The digest that the world should have at the target, according to the link.
-    pub digest: Option<u32>,
+    /// The check of the link that leads to the target.
+    pub run_check: Option<RunCheck>,
     /// Whether the target lies within the recording. The playhead then stays put until `replay` has got there.
     is_recorded: bool,
     replay: Option<DistantReplay>,
@@ -38,7 +39,7 @@ pub struct CatchUp {
 
 impl CatchUp {
     pub fn to(target: When) -> Self {
-        CatchUp { target, moment: target, digest: None, is_recorded: false, replay: None }
+        CatchUp { target, moment: target, run_check: None, is_recorded: false, replay: None }
     }
 
     pub fn by_replay_to(target: When) -> Self {
@@ -62,7 +63,8 @@ impl CatchUp {
             playhead.run_for_slice(branch, self.target)
         };
         if has_arrived {
-            let is_faithful = self.digest.is_none_or(|digest| digest == playhead.digest() as u32);
+            let is_faithful =
+                self.run_check.is_none_or(|check| check.passes(&*playhead.shown.world, self.target));
             CatchUpProgress::Arrived(Arrival { asked: self.moment.at, is_faithful })
         } else if matches!(self.replay, Some(DistantReplay::Shown(_))) {
             CatchUpProgress::Jumped

@@ -126,9 +126,11 @@ pub struct Instant {
 /// # Errors
 /// Fails if the file is not valid for its lab. The error gives the location and suggests a fix.
 pub fn read(lab: &'static Lab, file: File) -> Result<Scenario, FileError> {
+    let parsed = file.config.iter().map(|(key, value)| parse_setting(lab, key, value));
+    // Sorted again by the lab's own spelling, so that capitals in a key don't change the run's link.
+    let values: BTreeMap<_, _> = parsed.collect::<Result<_, _>>()?;
     let mut settings = Settings::new();
-    for (key, value) in &file.config {
-        let (key, value) = parse_setting(lab, key, value)?;
+    for (key, value) in values {
         settings.set(key, value);
     }
     settings.give(file.inputs.iter().map_while(FileInput::given_line));
@@ -151,7 +153,7 @@ pub fn read(lab: &'static Lab, file: File) -> Result<Scenario, FileError> {
         scene: file.scene,
         inputs,
         shown: shown.unwrap_or_default(),
-        digest: None,
+        run_check: None,
         caption: file.caption,
         goal,
         is_opening: false,

@@ -1,11 +1,12 @@
 //! Encodes a scenario as a link of a few dozen characters. The payload is a version byte, a postcard body and
 //! a checksum, in base64url. A playground link contains a whole program, so it is compressed.
 
+pub mod older;
 mod repeats;
 
 use super::Goal;
 use crate::lab::Compression;
-use crate::scenario::{EVENTS_MAX, Scenario};
+use crate::scenario::{EVENTS_MAX, RunCheck, Scenario};
 use base64::Engine;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD;
 use netsplit_sim::{GivenLine, InitialCondition, Input, Micros, TimedInput, When};
@@ -13,16 +14,11 @@ use netsplit_text::t;
 use serde::{Deserialize, Serialize};
 use std::hash::Hasher;
 
-/// The latest format version, for links with ongoing work. The body has no inputs. An optional [`Goal`] follows it,
-/// and then the inputs, as [packed](repeats) items.
-const WITH_WORK: u8 = 4;
+/// The format version of the links that Netsplit writes. Those before it are read by [`older`].
+const VERSION: u8 = 5;
 /// The rest of a link with this format version is a link of another version, compressed with
 /// DEFLATE (RFC 1951). Only the playground's code can read it.
 const COMPRESSED: u8 = 3;
-/// The format version for links that have a goal.
-const WITH_GOAL: u8 = 2;
-/// The format version for links without a goal. It produces shorter links.
-const PLAIN: u8 = 1;
 /// The maximum length of a link, in characters.
 const LENGTH_MAX: usize = 200_000;
 
@@ -54,14 +50,13 @@ pub enum LinkError {
             "the link was made with a newer Netsplit (format {theirs}; this one reads up to {ours}). Reload \
              the page, or update Netsplit",
             theirs = .0,
-            ours = WITH_WORK
+            ours = VERSION
         )
     )]
     Newer(u8),
 }
 
-/// The body of a version 1 link. In version 2, a [`Goal`] follows it. Neither layout may ever change, so any
-/// addition needs a new version.
+/// What follows the version. This layout must never change, so any addition needs a new version.
 #[derive(Serialize, Deserialize)]
 struct Body {
     lab: String,
@@ -69,46 +64,66 @@ struct Body {
     settings: Vec<(String, i64)>,
     seed: u64,
     scene: Option<String>,
-    /// Each input with its time and event count, both relative to the previous input. One is added to the
-    /// stored count, so that 0 can mean that the input is scheduled by time alone.
-    inputs: Vec<(Micros, u64, Input)>,
+    /// Each item is a [`RelativeInput`].
+    inputs: Vec<repeats::Packed>,
     shown: When,
-    digest: Option<u32>,
+    run_check: Option<RunCheck>,
     caption: String,
+    goal: Option<Goal>,
 }
+
+/// An input with its time and event count, both relative to the previous input. One is added to the count, so that 0
+/// can mean that the input is scheduled by time alone.
+type RelativeInput = (Micros, u64, Input);
 
 /// Encodes a scenario as a link payload.
 pub fn encode(scenario: &Scenario, compression: Option<Compression>) -> String {
-    let mut last = When::default();
-    let inputs = scenario.inputs.iter().map(|stamped| {
-        let at = stamped.when.at.saturating_sub(last.at);
-        let by_time = stamped.when.events == u64::MAX;
-        let events = if by_time { 0 } else { stamped.when.events.saturating_sub(last.events) + 1 };
-        last = When { at: stamped.when.at, events: if by_time { last.events } else { stamped.when.events } };
-        (at, events, stamped.input.clone())
-    });
-    let mut body = Body {
+    let inputs: Vec<_> = relative_inputs(&scenario.inputs).iter().map(written).collect();
+    let body = Body {
         lab: scenario.lab.clone(),
         settings: scenario.settings.conditions().iter().map(write_condition).collect(),
         seed: scenario.seed,
         scene: scenario.scene.clone(),
-        inputs: inputs.collect(),
+        inputs: repeats::pack(&inputs),
         shown: scenario.shown,
-        digest: scenario.digest,
+        run_check: scenario.run_check,
         caption: scenario.caption.clone(),
+        goal: scenario.goal.clone(),
     };
-    let (version, rest) = if body.inputs.iter().any(|(.., input)| matches!(input, Input::Work { .. })) {
-        let inputs: Vec<_> = body.inputs.drain(..).map(|input| written(&input)).collect();
-        (WITH_WORK, written(&(&scenario.goal, repeats::pack(&inputs))))
-    } else {
-        scenario.goal.as_ref().map_or((PLAIN, Vec::new()), |goal| (WITH_GOAL, written(goal)))
-    };
-    let mut bytes = [vec![version], written(&body), rest].concat();
+    let mut bytes = written(&(VERSION, body));
     if let Some(compression) = compression {
         bytes = (compression.compress)(&bytes);
         bytes.insert(0, COMPRESSED);
     }
     encode_with_checksum(bytes)
+}
+
+fn relative_inputs(inputs: &[TimedInput]) -> Vec<RelativeInput> {
+    let mut last = When::default();
+    let relative = |stamped: &TimedInput| {
+        let at = stamped.when.at.saturating_sub(last.at);
+        let by_time = stamped.when.events == u64::MAX;
+        let events = if by_time { 0 } else { stamped.when.events.saturating_sub(last.events) + 1 };
+        last = When { at: stamped.when.at, events: if by_time { last.events } else { stamped.when.events } };
+        (at, events, stamped.input.clone())
+    };
+    inputs.iter().map(relative).collect()
+}
+
+fn timed_inputs(inputs: Vec<RelativeInput>) -> Vec<TimedInput> {
+    let mut last = When::default();
+    let timed = |(at, events, input): RelativeInput| {
+        last.at = last.at.saturating_add(at);
+        let by_time = events == 0;
+        last.events = if by_time { last.events } else { last.events.saturating_add(events - 1) };
+        let when = if by_time { When::after_all_events_at(last.at) } else { last };
+        TimedInput { when, input }
+    };
+    inputs.into_iter().map(timed).collect()
+}
+
+fn unpack_inputs(packed: Vec<repeats::Packed>) -> Result<Vec<RelativeInput>, LinkError> {
+    repeats::unpack(packed).ok_or(LinkError::Damaged)?.iter().map(|input| read(input)).collect()
 }
 
 fn write_condition(condition: &InitialCondition) -> (String, i64) {
@@ -160,7 +175,7 @@ pub fn decode_checked(payload: &str) -> Result<Vec<u8>, LinkError> {
     if *sum != checksum(content) {
         return Err(LinkError::Damaged);
     }
-    if !(PLAIN..=WITH_WORK).contains(&version) {
+    if !(1..=VERSION).contains(&version) {
         return Err(LinkError::Newer(version));
     }
     Ok(content.to_vec())
@@ -175,38 +190,20 @@ pub fn decode(payload: &str, compression: Option<Compression>) -> Result<Scenari
     if content[0] == COMPRESSED {
         content = (compression.ok_or(LinkError::Damaged)?.decompress)(&content[1..]);
     }
-    let Some((version @ (&PLAIN | &WITH_GOAL | &WITH_WORK), body)) = content.split_first() else {
-        return Err(LinkError::Damaged);
+    let body: Body = match content.split_first() {
+        Some((&VERSION, body)) => read(body)?,
+        _ => return older::decode(&content),
     };
-    let (mut body, rest) = postcard::take_from_bytes::<Body>(body).map_err(|_| LinkError::Damaged)?;
-    let goal: Option<Goal> = match *version {
-        PLAIN => None,
-        WITH_GOAL => Some(read(rest)?),
-        _ => {
-            let (goal, packed) = read(rest)?;
-            let inputs = repeats::unpack(packed).ok_or(LinkError::Damaged)?;
-            body.inputs = inputs.iter().map(|input| read(input)).collect::<Result<_, _>>()?;
-            goal
-        }
-    };
-    let mut last = When::default();
-    let inputs = body.inputs.into_iter().map(|(at, events, input)| {
-        last.at = last.at.saturating_add(at);
-        let by_time = events == 0;
-        last.events = if by_time { last.events } else { last.events.saturating_add(events - 1) };
-        let when = if by_time { When::after_all_events_at(last.at) } else { last };
-        TimedInput { when, input }
-    });
     Ok(Scenario {
         lab: body.lab,
         settings: body.settings.into_iter().map(read_condition).collect(),
         seed: body.seed,
         scene: body.scene,
-        inputs: inputs.collect(),
+        inputs: timed_inputs(unpack_inputs(body.inputs)?),
         shown: body.shown,
-        digest: body.digest,
+        run_check: body.run_check,
         caption: body.caption,
-        goal,
+        goal: body.goal,
         is_opening: false,
     })
 }
@@ -238,7 +235,7 @@ fn opening(scenario: &Scenario, compression: Option<Compression>) -> String {
         return encode(scenario, compression);
     }
     let shown = When { events: EVENTS_MAX, ..scenario.shown };
-    encode(&Scenario { shown, digest: None, ..scenario.clone() }, compression)
+    encode(&Scenario { shown, run_check: None, ..scenario.clone() }, compression)
 }
 
 /// Computes a 16-bit checksum to detect mistyped or truncated links.

@@ -1,6 +1,4 @@
 //! Stores a list whose items are nearly alike, such as a lab's ongoing work, as their differences.
-//!
-//! DEFLATE would do too, but every page would then have to download it before it could open a link.
 
 use serde::{Deserialize, Serialize};
 
@@ -30,7 +28,9 @@ pub(super) fn pack(items: &[Vec<u8>]) -> Vec<Packed> {
         let models = (0..MODELS_MAX).zip(items[..place].iter().rev());
         let closest = models
             .filter(|(_, model)| model.len() == item.len() && model.len() <= MODEL_BYTES_MAX)
-            .min_by_key(|(_, model)| changes(model, item).count());
+            .min_by_key(|(_, model)| changes(model, item).count())
+            // A change takes two bytes.
+            .filter(|(_, model)| 2 * changes(model, item).count() < item.len());
         match closest {
             Some((items_between, model)) => {
                 Packed::Like { items_between, changes: changes(model, item).collect() }

@@ -81,7 +81,7 @@ fn the_causes_of_a_violation_list_the_faults_before_it_but_not_one_after_it() {
     };
     let before = faults(&run);
     assert_ne!(before, []);
-    run.digest = None;
+    run.run_check = None;
     run.inputs.push(TimedInput { when: run.shown, input: Input::Pause(NodeId(0)) });
     assert_eq!(faults(&run), before);
 }

@@ -5,7 +5,7 @@ use super::{lab, scenario};
 use netsplit_catalogue::resolve;
 use netsplit_engine::controls::{Msg, Notice, Playback};
 use netsplit_engine::player::{EditReplayer, Side, SpeedMode, StepSize, queries, start_slice, stop_slicing};
-use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::{RunCheck, Scenario};
 use netsplit_playground::steps_so_far;
 use netsplit_sim::{CommandCall, Input, MS, NodeId, Settings, When};
 use netsplit_test_support::runs::player_of;
@@ -55,11 +55,12 @@ fn slow_link() -> Scenario {
 #[test]
 fn a_slow_link_opens_in_slices_and_keeps_its_address() {
     let link = slow_link();
-    for (digest, notice) in [(link.digest, None), (Some(1), Some(Notice::OtherVersion))] {
+    for (run_check, notice) in [(link.run_check, None), (Some(RunCheck::Hash(1)), Some(Notice::OtherVersion))]
+    {
         let mut playback =
-            in_a_slice(|| resolve::playback(&Scenario { digest, ..link.clone() })).expect("it fits");
+            in_a_slice(|| resolve::playback(&Scenario { run_check, ..link.clone() })).expect("it fits");
         let meanwhile = queries::to_scenario(&playback.player().timeline);
-        assert_eq!((meanwhile.shown, meanwhile.digest, &playback.notice), (link.shown, digest, &None));
+        assert_eq!((meanwhile.shown, meanwhile.run_check, &playback.notice), (link.shown, run_check, &None));
         catch_up(&mut playback);
         assert_eq!(
             (queries::to_scenario(&playback.player().timeline), &playback.notice),

@@ -1,12 +1,10 @@
 //! A lab's challenge as a task of a homework.
 
 use super::address::HomeworkError;
-use super::hash;
 use crate::Claim;
 use crate::plan::{self, POINTS};
 use crate::replay::{RunError, replay};
-use netsplit_catalogue::route;
-use netsplit_catalogue::{labs, link};
+use netsplit_catalogue::{labs, route};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, ScenarioError, preset};
 use netsplit_kit::lab::Challenge;
@@ -57,14 +55,8 @@ impl ChallengeItem {
         route::address(&self.start())
     }
 
-    fn start(&self) -> Scenario {
+    pub(super) fn start(&self) -> Scenario {
         preset::from_challenge(self.lab, self.challenge.id).expect("the challenge belongs to the lab")
-    }
-
-    /// Hashes the challenge's start and aim. The par is left out, because the marks don't depend on it.
-    pub(super) fn fingerprint(&self) -> u32 {
-        let start = Scenario { goal: None, ..self.start() };
-        hash(&format!("{} {}", link::encode(&start), self.challenge.aim.name()))
     }
 
     /// Replays the run in a link, and returns the number of actions with which it solves the challenge.

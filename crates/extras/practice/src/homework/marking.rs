@@ -55,6 +55,9 @@ impl Marked {
     /// Returns what the teacher should know about this hand-in, if anything.
     pub fn note(&self) -> Option<&'static str> {
         match self.status {
+            Status::Counted | Status::Chosen if self.marks.has_outdated_run() => Some(t!(
+                "A run in this hand-in fails, but it was recorded before its lab was corrected. Check that task by hand."
+            )),
             Status::Counted => (self.sources.len() > 1)
                 .then(|| t!("The same hand-in was found more than once, and is counted once.")),
             Status::Blank => {

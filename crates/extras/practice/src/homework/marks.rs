@@ -3,7 +3,9 @@
 use super::challenge::ChallengeItem;
 use super::hand_in::HandIn;
 use super::variant::Variant;
-use crate::{Answer, Part, Points, Problem};
+use crate::{Answer, Claim, Part, Points, Problem};
+use netsplit_catalogue::link;
+use netsplit_engine::scenario::RunCheck;
 use netsplit_text::tr;
 
 /// The marks for each part of each task. A challenge has one part.
@@ -35,6 +37,8 @@ pub struct Mistake {
     pub explanation: String,
     /// A link to the run that shows why, if there is such a run.
     pub link: Option<String>,
+    /// Whether the answer is a run that was recorded before its lab was corrected, and so might have been right.
+    pub is_outdated: bool,
 }
 
 impl PartMark {
@@ -61,6 +65,11 @@ impl Marks {
         self.0.iter().map(sum).collect()
     }
 
+    /// Returns whether a run fails that might have been right before its lab was corrected.
+    pub fn has_outdated_run(&self) -> bool {
+        self.0.iter().flatten().any(|part| matches!(&part.outcome, Outcome::Wrong(it) if it.is_outdated))
+    }
+
     pub fn total(&self) -> Points {
         Points::total(&self.by_task())
     }
@@ -82,6 +91,7 @@ fn of_answer(part: &Part, answer: Option<&Answer>) -> Outcome {
             answer: Some(part.form.describe(answer)),
             explanation: verdict.explanation,
             link: Some(verdict.link).filter(|link| !link.is_empty()),
+            is_outdated: is_outdated(Claim::of(answer)),
         }),
     }
 }
@@ -92,5 +102,11 @@ fn of_run(item: &ChallengeItem, link: &str) -> Outcome {
     }
     let Err(why) = item.check(link) else { return Outcome::Right };
     let question = tr(item.challenge.caption).to_owned();
-    Outcome::Wrong(Mistake { question, answer: None, explanation: why.to_string(), link: None })
+    let is_outdated = is_outdated(Claim::from_link(link).ok());
+    Outcome::Wrong(Mistake { question, answer: None, explanation: why.to_string(), link: None, is_outdated })
+}
+
+fn is_outdated(claim: Option<Claim>) -> bool {
+    let Some(Claim::Unsafe(payload)) = claim else { return false };
+    link::decode(&payload).is_ok_and(|run| run.run_check == Some(RunCheck::Outdated))
 }

@@ -2,12 +2,8 @@
 
 use super::hand_in::{HandIn, Refusal};
 use super::student::StudentId;
-use super::{Homework, hash};
-use crate::address::joined;
-use crate::{Exercise, Form, Part, Problem};
-use netsplit_catalogue::link;
-use netsplit_catalogue::route::{self, Route};
-use netsplit_engine::scenario::Scenario;
+use super::{Homework, fingerprint, older};
+use crate::Problem;
 
 /// The tasks of a homework as one student sees them.
 pub struct Variant {
@@ -48,13 +44,17 @@ impl Variant {
     /// Returns a hand-in without any answers.
     pub fn blank(&self) -> HandIn {
         let exercises = self.problems.iter().map(|problem| &problem.exercise);
-        let challenges = self.homework.challenges.iter().map(super::ChallengeItem::fingerprint);
+        let challenges = self
+            .homework
+            .challenges
+            .iter()
+            .map(|item| fingerprint::of_challenge(item.challenge, &item.start()));
         HandIn {
             student: self.student.clone(),
             homework: self.homework.identity(),
             title: self.homework.title.clone(),
             is_worksheet: self.homework.is_worksheet,
-            fingerprints: exercises.clone().map(fingerprint).chain(challenges).collect(),
+            fingerprints: exercises.clone().map(fingerprint::of_exercise).chain(challenges).collect(),
             answers: exercises.map(|exercise| vec![None; exercise.parts.len()]).collect(),
             runs: vec![String::new(); self.homework.challenges.len()],
         }
@@ -65,6 +65,7 @@ impl Variant {
     /// answers are dropped.
     pub fn resume(&self, saved: &HandIn) -> (HandIn, Vec<usize>) {
         let mut hand_in = self.blank();
+        let saved = older::migrate(self, saved, &hand_in.fingerprints);
         let is_changed = |task: &usize| saved.fingerprints.get(*task) != hand_in.fingerprints.get(*task);
         let changed: Vec<usize> = (0..self.homework.task_count()).filter(is_changed).collect();
 
@@ -81,25 +82,4 @@ impl Variant {
         }
         (hand_in, changed)
     }
-}
-
-/// Hashes what the marks for an exercise depend on. The wording is left out, so that a hand-in stays valid in
-/// another language and after a sentence has been improved.
-fn fingerprint(exercise: &Exercise) -> u32 {
-    let key = |part: &Part| match &part.form {
-        // Many runs are right, so what counts is where they start, and whether any run is right.
-        Form::Run { start } => {
-            format!("{} {}", without_caption(start).unwrap_or_default(), part.model_run().is_some())
-        }
-        form => {
-            let accepted = serde_json::to_string(&part.accepted).expect("answers are plain data");
-            format!("{} {accepted}", form.options().len())
-        }
-    };
-    hash(&joined(exercise.parts.iter().map(key)))
-}
-
-fn without_caption(address: &str) -> Option<String> {
-    let Ok(Route::Lab(run)) = route::parse(address) else { return None };
-    Some(link::encode(&Scenario { caption: String::new(), ..*run }))
 }

@@ -4,6 +4,7 @@
 use super::transcript::{near_misses, question, transcript};
 use netsplit_catalogue::route::{self, Route};
 use netsplit_catalogue::{languages, lessons, resolve};
+use netsplit_engine::scenario::RunCheck;
 use netsplit_practice::{Answer, Exercise, ExerciseFigure, Form, Kind, Level, Part, kinds};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::golden_files;
@@ -137,7 +138,7 @@ pub fn replay(link: &str) -> Result<(), String> {
             let lab = resolve::check(&scenario).map_err(|why| why.to_string())?;
             let mut world = lab.build(&scenario.settings, scenario.seed).map_err(|why| why.to_string())?;
             scenario.play(&mut *world, None);
-            let is_same = scenario.digest == Some(world.digest() as u32);
+            let is_same = scenario.run_check == Some(RunCheck::of(&*world));
             ensure(is_same && !scenario.caption.is_empty(), || "another run, or no caption".to_owned())
         }
         Route::Board(_) => Ok(()),

@@ -160,6 +160,7 @@ impl<'a> Driver<'a> {
             statistics,
             error,
             digest: world.digest(),
+            run_hash: Sim::run_hash(world),
             work: test.work(),
             inputs,
             end: world.when(),

@@ -2,7 +2,7 @@
 
 use super::LabId;
 use crate::{Options, Report};
-use netsplit_engine::scenario::{INPUTS_MAX, Scenario};
+use netsplit_engine::scenario::{INPUTS_MAX, RunCheck, Scenario};
 
 impl LabId {
     /// Returns the scenario that repeats a test of this module, unless the run is too long for one. The scenario
@@ -19,7 +19,7 @@ impl LabId {
             seed: report.plan.seed,
             inputs: report.inputs.clone(),
             shown: report.end,
-            digest: Some(report.digest as u32),
+            run_check: Some(RunCheck::Hash(report.run_hash)),
             ..Scenario::default()
         };
         (scenario.inputs.len() <= INPUTS_MAX && !scenario.is_too_long()).then_some(scenario)

@@ -6,15 +6,8 @@ use serde::Serialize;
 use std::sync::LazyLock;
 
 /// The number of an instance, counted from 0.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Serialize)]
 pub struct Instance(pub u64);
-
-/// The first instance adds nothing to the digest, so that older links stay valid.
-impl Serialize for Instance {
-    fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        if self.0 == 0 { serializer.serialize_unit() } else { serializer.serialize_u64(self.0) }
-    }
-}
 
 /// Leaves the current instance for a later one.
 pub fn join(instance: Instance, cx: &mut Context) {

@@ -14,8 +14,7 @@ pub struct Process;
 /// A process's persistent state.
 #[derive(Clone, Debug, Serialize)]
 pub struct Disk {
-    /// The value with which the process starts each instance. It never changes, so the digest leaves it out.
-    #[serde(skip)]
+    /// The value with which the process starts each instance.
     pub input: Value,
     /// The process's current value.
     pub x: Value,

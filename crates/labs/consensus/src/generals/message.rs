@@ -48,9 +48,7 @@ pub struct Report {
     pub path: Path,
     /// What the commander is said to have ordered.
     pub plan: Plan,
-    /// The sequence number of §6, which stops a signed order from being replayed on a later day. It is left
-    /// out of the digest so that older links stay valid.
-    #[serde(skip)]
+    /// The sequence number of §6, which stops a signed order from being replayed on a later day.
     pub day: u64,
 }
 

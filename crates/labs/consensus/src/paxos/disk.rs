@@ -35,9 +35,7 @@ pub struct Disk {
     /// The proposal that a learner knows to be chosen.
     pub learned: Option<Proposal>,
     /// The number that an example has given a proposer for its next attempt.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub next: Option<u64>,
     /// The highest number in an example. Its numbers needn't follow our scheme, so a proposer picks only higher ones.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub highest_given: Option<u64>,
 }

@@ -31,7 +31,6 @@ pub struct Replies {
     pub taken_in: bool,
     /// The second request that a Byzantine client has signed with the same timestamp. It is part of the
     /// digest only when present.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub twin: Option<Twin>,
 }
 

@@ -25,7 +25,6 @@ pub struct Replica {
     pub early: Vec<(NodeId, Message)>,
     /// Whether this is a slow primary whose stall timer is running. It is part of the digest only when
     /// `true`.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub stalling: bool,
 }
 

@@ -56,16 +56,13 @@ pub struct Block {
     /// Votes that aren't included in any ancestor of this block.
     pub votes: Vec<Vote>,
     /// Evidence against the validators that this block slashes.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub evidence: Vec<Evidence>,
     /// Each validator's deposit in coins, if an example has given any. Every block inherits them from the genesis
     /// block.
     #[serde(skip)]
     pub given_deposits: Option<Rc<[u64]>>,
     /// The stake that each validator has lost in this block and its ancestors, in millionths of a coin.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub penalties: SortedMap<NodeId, u64>,
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub payments: Vec<u64>,
     /// The SHA-256 hash of the block's text.
     #[serde(skip)]

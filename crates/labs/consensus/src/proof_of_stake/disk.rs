@@ -34,7 +34,6 @@ pub struct Disk {
     /// included in a block.
     pub evidence: SortedMap<NodeId, Evidence>,
     /// The payments that the validator has received and that aren't final yet.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub payments: Vec<u64>,
 }
 

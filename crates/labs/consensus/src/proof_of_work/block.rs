@@ -49,7 +49,6 @@ pub struct Block {
     /// The number that the miner varies until the hash is below the target.
     pub nonce: u64,
     /// Whether the block is too large for version 0.7.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_large: bool,
     /// The SHA-256 hash of the block's text.
     #[serde(skip)]

@@ -27,13 +27,10 @@ pub struct Disk {
     /// The alteration that the user has requested: a block height and the note to write into that block.
     pub note: Option<(u64, Box<str>)>,
     /// The shop's orders, once it has any. Without them, it could deliver again after a restart.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub shop: Option<Shop>,
     /// Whether the node runs version 0.7 instead of 0.8.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_old: bool,
     /// Whether the next block that the miner finds will be large.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub plans_large_block: bool,
 }
 

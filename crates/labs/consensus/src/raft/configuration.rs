@@ -14,7 +14,6 @@ pub struct Configuration {
     /// `C_new` during joint consensus, otherwise `None`.
     pub next: Option<Tally>,
     /// The servers that receive the log, but don't vote (§4.2.1).
-    #[serde(skip_serializing_if = "Tally::is_empty")]
     pub learners: Tally,
 }
 

@@ -52,9 +52,7 @@ pub struct Disk {
     pub voted_for: Option<NodeId>,
     /// The log entries, indexed from 1.
     pub log: Log,
-    /// The snapshot that replaces the discarded entries. It is left out of the digest while it is `None`, so
-    /// that runs without snapshots keep their old digests.
-    #[serde(skip_serializing_if = "Option::is_none")]
+    /// The snapshot that replaces the discarded entries.
     pub snapshot: Option<Rc<Snapshot>>,
     /// The configurations in the log.
     #[serde(skip)]

@@ -45,7 +45,6 @@ pub struct PendingMembershipChange {
     /// The members after the change.
     pub members: Tally,
     /// The learners after the change.
-    #[serde(skip_serializing_if = "Tally::is_empty")]
     pub learners: Tally,
     /// Whether the change uses joint consensus.
     pub joint: bool,

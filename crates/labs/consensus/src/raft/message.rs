@@ -77,7 +77,6 @@ pub struct VoteRequest {
     pub last_log_term: u64,
     /// Whether the leader asked for this election. If so, voters consider the request even though they have
     /// recently heard from that leader (dissertation, §4.2.3).
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub transfer: bool,
 }
 
@@ -95,7 +94,6 @@ pub struct AppendEntriesRequest {
     pub leader_commit: u64,
     /// The heartbeat round that this request belongs to, or 0 if there is none. Rounds are used for reads
     /// (dissertation, §6.4).
-    #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 
@@ -121,7 +119,6 @@ pub struct AppendEntriesResponse {
     /// if its log is too short (the optimisation at the end of §5.3).
     pub conflict_index: u64,
     /// The heartbeat round of the request.
-    #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 
@@ -154,14 +151,4 @@ impl Message {
             Message::PreVote(_) | Message::ClientRequest { .. } | Message::ClientReply { .. } => None,
         }
     }
-}
-
-/// Used to leave fields out of the digest when they are zero, so that runs that don't use those fields keep
-/// their old digests.
-#[cfg_attr(
-    target_pointer_width = "64",
-    expect(clippy::trivially_copy_pass_by_ref, reason = "serde asks like this")
-)]
-pub(super) fn is_zero(number: &u64) -> bool {
-    *number == 0
 }

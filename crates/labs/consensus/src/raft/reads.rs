@@ -59,22 +59,12 @@ pub struct LeaderReadState {
     /// The start of the lease on this leader's clock: the time when the latest acknowledged round started.
     pub lease_start: Option<Micros>,
     /// The lowest value that the minimum election timeout has had at the start of any of this leader's
-    /// rounds. Tracking it ensures that raising the setting can't extend a lease retroactively. It is left
-    /// out of the digest so that older links stay valid.
-    #[serde(skip)]
+    /// rounds. Tracking it ensures that raising the setting can't extend a lease retroactively.
     pub shortest_timeout: Option<Micros>,
     /// Whether the leader has given up its lease for the rest of its term.
     pub lease_over: bool,
     /// The pending reads, in order of arrival.
     pub waiting: Vec<PendingRead>,
-}
-
-impl LeaderReadState {
-    /// Returns whether this state has never been used. If so, it is left out of the digest, so that runs in
-    /// which no read bypasses the log keep their old digests.
-    pub(super) fn is_unused(&self) -> bool {
-        self.round == 0 && self.waiting.is_empty() && !self.lease_over
-    }
 }
 
 impl Server {

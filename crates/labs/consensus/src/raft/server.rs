@@ -4,7 +4,7 @@ use super::configuration::Configuration;
 use super::disk::{Entry, LogCommand};
 use super::leases::may_have_granted_lease_before_restart;
 use super::membership::PendingMembershipChange;
-use super::message::{Message, is_zero};
+use super::message::Message;
 use super::reads::{LeaderReadState, ReadMode};
 use super::transfer::LeadershipTransfer;
 use super::{Context, Timer, etcd, story};
@@ -34,7 +34,6 @@ pub struct Server {
     /// The state machine.
     pub store: Store,
     /// For each client whose latest request was forwarded to this server, the follower that passes the reply back.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub forwarders: SortedMap<NodeId, NodeId>,
 }
 
@@ -68,14 +67,10 @@ pub struct LeaderState {
     /// rule depends on it.
     pub cut_off: bool,
     /// State for serving reads that bypass the log.
-    #[serde(skip_serializing_if = "LeaderReadState::is_unused")]
     pub reads: LeaderReadState,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub transfer: Option<LeadershipTransfer>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub change: Option<PendingMembershipChange>,
     /// Whether an example has made this server the leader, and it has yet to append its no-op.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub owes_noop: bool,
 }
 
@@ -92,7 +87,6 @@ pub struct FollowerProgress {
     /// When the follower last replied.
     pub answered: Micros,
     /// The latest heartbeat round that the follower has acknowledged.
-    #[serde(skip_serializing_if = "is_zero")]
     pub round: u64,
 }
 

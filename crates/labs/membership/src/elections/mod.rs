@@ -49,7 +49,6 @@ pub struct Disk {
     /// Whether the process has run before, so that it can tell a restart from the start of the run.
     pub has_started: bool,
     /// All processes' numbers, if an example gives any. Otherwise they are the node ids, counted from 1.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub numbers: Vec<u64>,
     /// How many heartbeats the process has sent. They don't count towards the cost of an election.
     #[serde(skip)]

@@ -77,7 +77,7 @@ pub struct Gossip {
     pub counter: u32,
     /// The number of times the node has sent the update. Each send counts towards the traffic m.
     pub sent: u32,
-    /// The node that the update came from. Only the story uses it, so it is no part of a run's digest.
+    /// The node that the update came from. Only the story uses it.
     #[serde(skip)]
     pub informant: Option<NodeId>,
 }

@@ -35,7 +35,6 @@ pub enum Message {
         /// When the lease expires, by the server's clock.
         until: Micros,
         /// The incarnation that gets the lease. The master removes a restarted server without waiting for its lease.
-        #[serde(skip)]
         incarnation: u64,
     },
     /// The master gives a server a new predecessor.

@@ -28,7 +28,6 @@ pub struct Server {
     /// The number of consecutive heartbeats at which the successor was behind.
     pub repeats: u64,
     /// The number of consecutive heartbeats at which the successor was up to date, but the tail's ack was overdue.
-    #[serde(skip)]
     pub overdue: u64,
     /// The queue of messages that take time to process, with their senders. The front message is being
     /// processed.

@@ -21,6 +21,5 @@ pub struct Disk {
     /// The serial number of the latest applied write, by client and session.
     pub written: SortedMap<(NodeId, u32), u32>,
     /// How many disks the node has lost. This stands in for a random replica id.
-    #[serde(skip)]
     pub wipes: u8,
 }

@@ -18,6 +18,5 @@ pub struct Disk {
     /// The number of operations that this device has created.
     pub made: u32,
     /// How many disks the node has lost. This stands in for a random replica id.
-    #[serde(skip)]
     pub wipes: u8,
 }

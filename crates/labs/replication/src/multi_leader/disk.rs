@@ -23,6 +23,5 @@ pub struct Disk {
     /// Whether the data centre has been destroyed. If so, all other fields are empty.
     pub is_destroyed: bool,
     /// How many disks the node has lost. This stands in for a random replica id.
-    #[serde(skip)]
     pub wipes: u8,
 }

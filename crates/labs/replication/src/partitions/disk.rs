@@ -25,7 +25,6 @@ pub struct Disk {
     /// uses this.
     pub changed: Micros,
     /// How many disks the node has lost. This stands in for a random replica id.
-    #[serde(skip)]
     pub wipes: u8,
 }
 

@@ -32,10 +32,8 @@ pub struct Memory {
     /// The client's own writes that its current read must include.
     pub required: OwnWrites,
     /// The first coordinator that has left the current request unanswered.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub first_silent: Option<NodeId>,
     /// Only Cassandra's clients have one.
-    #[serde(skip_serializing_if = "Option::is_none")]
     driver: Option<Driver>,
     /// The outcome of the last request. Only the monitors use this.
     #[serde(skip)]

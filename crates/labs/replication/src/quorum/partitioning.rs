@@ -18,7 +18,6 @@ use serde::Serialize;
 pub struct Range {
     pub home: NodeId,
     /// For a range between virtual nodes, a bit for each of the nodes that come before all others.
-    #[serde(skip_serializing_if = "Option::is_none")]
     nearest: Option<u16>,
 }
 

@@ -17,8 +17,6 @@ pub struct Replica {
     /// The peer that this node last compared Merkle trees with.
     pub peer: u16,
     /// How many heartbeats this node has sent to each of the others since it last got one from them.
-    // Without heartbeats, a run has the same digest as if this field didn't exist.
-    #[serde(skip_serializing_if = "SortedMap::is_empty")]
     pub missed_heartbeats: SortedMap<NodeId, u64>,
 }
 

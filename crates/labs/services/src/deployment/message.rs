@@ -10,7 +10,6 @@ pub struct Job {
     /// Whether the new feature is on for this request.
     pub feature: bool,
     /// Whether the request carries the flag that means different things to the two versions.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     pub is_flagged: bool,
 }
 

@@ -115,7 +115,6 @@ pub struct Disk {
     /// The progress of the rollout (balancer only).
     pub rollout: Rollout,
     /// The number of orders that no user asked for, once there are any (database only).
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub unwanted_orders: Option<u64>,
 }
 

@@ -13,7 +13,7 @@ pub struct Task {
     pub job: Job,
     /// Whether the request will succeed.
     pub done: bool,
-    /// Only the story reads this, so it stays out of the digest.
+    /// Only the story reads this.
     #[serde(skip)]
     has_record: bool,
 }
@@ -33,7 +33,6 @@ pub struct Server {
     /// The number of records that the server couldn't read.
     pub unreadable: u32,
     /// The number of orders that the retired code keeps repeating, if it is running.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub repeating: Option<u32>,
 }
 

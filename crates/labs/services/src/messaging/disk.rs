@@ -28,7 +28,6 @@ pub struct Disk {
     /// The number of orders that the queue has acknowledged (shop only).
     pub acknowledged: u32,
     /// If a wipe has made the shop open a new connection, the last order before it (shop and queue).
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub resumes_after: Option<u32>,
     /// Whether this disk has replaced one that was wiped.
     #[serde(skip)]

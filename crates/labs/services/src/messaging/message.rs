@@ -7,7 +7,6 @@ pub enum Message {
     Segment {
         order: Order,
         /// See `Disk::resumes_after`.
-        #[serde(skip_serializing_if = "Option::is_none")]
         resumes_after: Option<u32>,
     },
     /// A cumulative acknowledgement: the queue has every order before `next`.

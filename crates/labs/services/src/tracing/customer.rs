@@ -18,7 +18,7 @@ pub struct Pending {
     operation: u32,
     /// When the order was placed, in µs.
     since: Micros,
-    /// Only the story uses the order's number, so it isn't part of the digest.
+    /// Only the story uses the order's number.
     #[serde(skip)]
     order: u32,
 }

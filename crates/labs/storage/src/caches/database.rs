@@ -18,12 +18,10 @@ pub struct Database {
     pub writes: Vec<WaitingWrite>,
     pub(super) calls: Calls,
     /// The newest version that a wipe has destroyed. Its number must not be used again.
-    #[serde(skip)]
     pub(super) lost_version: u64,
     /// The queries in progress, if queries take time.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
     pub open: Vec<capacity::Query>,
-    /// The number of failed queries. No handler reads it, so it stays out of the digest.
+    /// The number of failed queries. No handler reads it.
     #[serde(skip)]
     pub failures: u64,
 }

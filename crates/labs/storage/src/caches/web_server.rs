@@ -36,7 +36,7 @@ pub struct Call {
     pub to: NodeId,
     pub message: Message,
     first_sent: Micros,
-    /// How long the resend timer has run for this call, in µs. It follows from the time, so the digest leaves it out.
+    /// How long the resend timer has run for this call, in µs. It follows from the time.
     #[serde(skip)]
     waited: Micros,
 }
@@ -55,12 +55,9 @@ pub struct WebServer {
     /// The newest version that the server has promised not to use any more.
     invalidated: u64,
     /// The write that follows the current request.
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub queued: Option<Price>,
-    #[serde(skip_serializing_if = "Breakers::are_closed")]
     pub breakers: Breakers,
     /// Whether a look-aside write has timed out. The database might have committed it, so the key has to be deleted.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     has_write_in_doubt: bool,
 }
 

@@ -39,8 +39,7 @@ pub struct Disk {
     pub lines: u32,
     /// The whole file (NFS server only).
     pub file: Vec<Record>,
-    /// Tells this disk from the wiped ones that it replaces. Left out of the digest, which older links record.
-    #[serde(skip)]
+    /// Tells this disk from the wiped ones that it replaces.
     pub serial: u32,
     /// How often records have been deleted or overwritten. Read only by the property checks.
     #[serde(skip)]

@@ -28,7 +28,6 @@ pub struct Master {
     /// The servers that haven't been declared dead.
     pub alive: SortedMap<NodeId, LastHeartbeat>,
     /// The serial number of each server's disk, if it isn't the first.
-    #[serde(skip)]
     disks: SortedMap<NodeId, u32>,
 }
 

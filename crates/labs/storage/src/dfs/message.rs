@@ -20,7 +20,6 @@ pub struct Grant {
     /// The secondaries that still need a copy of the chunk.
     pub missing: Vec<NodeId>,
     /// The serial number of the disk of each server in `missing`.
-    #[serde(skip)]
     pub disks: Vec<u32>,
 }
 
@@ -96,7 +95,6 @@ pub enum Message {
         /// The chunk number and version of each of the server's replicas.
         has: Vec<(u32, u32)>,
         /// The server's [`Disk::serial`](super::Disk::serial).
-        #[serde(skip)]
         disk: u32,
     },
     /// The master's reply, which extends the server's leases (§3.1).
@@ -114,7 +112,6 @@ pub enum Message {
         chunk: u32,
         version: u32,
         /// The disk that the replica is meant for. On a later one, it would pass for up to date.
-        #[serde(skip)]
         disk: u32,
     },
     /// The primary sends a full copy of a chunk to a new secondary.
@@ -122,7 +119,6 @@ pub enum Message {
         chunk: u32,
         version: u32,
         /// As in `Create`.
-        #[serde(skip)]
         disk: u32,
         records: Vec<Option<Record>>,
     },
@@ -130,7 +126,6 @@ pub enum Message {
     Stored {
         chunk: u32,
         version: u32,
-        #[serde(skip)]
         disk: u32,
     },
     /// The master tells a server that this version of its replica is stale.

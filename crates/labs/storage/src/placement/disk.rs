@@ -10,8 +10,7 @@ pub struct Disk {
     pub keys: Vec<u16>,
     /// The unacknowledged transfers, as pairs of key and receiver, sorted by key.
     pub transfers: Vec<(u16, NodeId)>,
-    /// Tells this disk from the wiped ones that it replaces. Left out of the digest, which older links record.
-    #[serde(skip)]
+    /// Tells this disk from the wiped ones that it replaces.
     pub serial: u32,
     /// The newest epoch that a wipe has made this node forget.
     #[serde(skip)]

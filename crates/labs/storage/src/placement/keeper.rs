@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 #[derive(Clone, Copy, Debug, Default, Serialize)]
 pub struct Keeper {
-    /// A bit mask of the keys that the picture leaves out. It has no effect on the run, so it isn't in the digest.
+    /// A bit mask of the keys that the picture leaves out. It has no effect on the run.
     #[serde(skip)]
     pub hidden_keys: u64,
 }

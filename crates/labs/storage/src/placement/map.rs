@@ -22,9 +22,7 @@ pub struct Map {
     /// Sorted by node.
     pub members: Vec<Member>,
     /// The disks that have replaced wiped ones, as pairs of node and serial number.
-    #[serde(skip)]
     pub new_disks: Vec<(NodeId, u32)>,
-    #[serde(skip_serializing_if = "Option::is_none")]
     pub layout: Option<Rc<Layout>>,
 }
 

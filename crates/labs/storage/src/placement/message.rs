@@ -8,7 +8,6 @@ pub enum Message {
     Newer {
         epoch: u32,
         /// A storage node's [`Disk::serial`](super::Disk::serial), or 0 for a client.
-        #[serde(skip)]
         disk: u32,
     },
     /// A newer map. A node also sends its map in reply to a read of a key that it doesn't own.

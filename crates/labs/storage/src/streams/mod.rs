@@ -71,7 +71,6 @@ pub struct Disk {
     started: u32,
     completed: u32,
     /// How many events have followed the running example in a source's log.
-    #[serde(skip_serializing_if = "is_default")]
     appended: u32,
 }
 
@@ -203,10 +202,6 @@ impl Task {
     fn pending(&self) -> &[Sum] {
         if let Role::Sink(sink) = &self.role { &sink.pending } else { &[] }
     }
-}
-
-fn is_default<T: Default + PartialEq>(value: &T) -> bool {
-    *value == T::default()
 }
 
 /// Returns what a task saved for a checkpoint. Checkpoint 0 is the start of the job.

@@ -8,7 +8,6 @@ pub enum Message {
         /// All of the sender's pieces (*bitfield*), or only the newest (*have*).
         pieces: Vec<Piece>,
         /// The sender's [`Disk::serial`](super::Disk::serial), which stands for a new connection after a wipe.
-        #[serde(skip)]
         disk: u32,
     },
     Choke {

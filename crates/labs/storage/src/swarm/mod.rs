@@ -48,8 +48,7 @@ pub enum Timer {
 pub struct Disk {
     pub torrent: Torrent,
     pub pieces: SortedMap<Piece, String>,
-    /// Tells this disk from the wiped ones that it replaces. Left out of the digest, which older links record.
-    #[serde(skip)]
+    /// Tells this disk from the wiped ones that it replaces.
     pub serial: u32,
 }
 

@@ -29,7 +29,6 @@ pub struct Neighbour {
     /// Whether the neighbour has sent a corrupt piece. No more pieces are requested from a banned neighbour.
     pub banned: bool,
     /// The serial number of the disk that `has` describes.
-    #[serde(skip)]
     disk: u32,
 }
 

@@ -20,9 +20,7 @@ pub const FALSETICKER_OFFSET: i64 = 400_000;
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct TimeServer {
     pub answers: u32,
-    /// The requests that are being processed, oldest first. An empty list is left out, so that older links
-    /// keep their digests.
-    #[serde(skip_serializing_if = "Vec::is_empty")]
+    /// The requests that are being processed, oldest first.
     requests: Vec<Request>,
 }
 

@@ -17,7 +17,6 @@ pub struct Disk {
     /// The snapshots whose markers the bank has yet to send.
     pub unsent_markers: Vec<u32>,
     /// The latest snapshot whose recording a wipe has destroyed.
-    #[serde(skip)]
     pub forgotten: u32,
 }
 

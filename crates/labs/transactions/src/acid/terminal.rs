@@ -42,8 +42,6 @@ pub struct Terminal {
     /// The most recent statements, with their replies.
     pub screen: VecDeque<ScreenLine>,
     /// Whether the connection broke between two statements of a transaction. The next statement reports that.
-    /// It is hashed only when set, so that links from before this field keep their digests.
-    #[serde(skip_serializing_if = "std::ops::Not::not")]
     is_interrupted: bool,
 }
 

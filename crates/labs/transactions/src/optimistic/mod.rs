@@ -54,7 +54,6 @@ pub enum Kind {
 pub struct Node {
     /// A client's open transaction. No other node knows how far it has got.
     pub open: Option<Transaction>,
-    #[serde(skip_serializing_if = "Queued::is_empty")]
     queued: Queued<Job>,
     /// How many requests a client had made when it last started. Only the picture uses this.
     #[serde(skip)]

@@ -56,7 +56,6 @@ pub struct Node {
     kind: Kind,
     /// A client's open transaction.
     pub running: Option<Running>,
-    #[serde(skip_serializing_if = "Queued::is_empty")]
     queued: Queued<Job>,
     /// The last transaction that a client finished before it restarted. Only the picture uses this.
     #[serde(skip)]

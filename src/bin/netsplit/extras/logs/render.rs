@@ -18,7 +18,7 @@ pub fn log_figure(args: &Args, path: &Path, how: &LogOptions) -> Result<SvgFile,
     // A Netsplit trace is replayed, so that the figure is exactly the one that the lab drew.
     if let Some(Ok(Route::Lab(scenario))) = log.address.as_deref().map(route::parse) {
         let shown = at.map_or(scenario.shown, When::after_all_events_at);
-        return lab_figure(args, Scenario { shown, digest: None, ..*scenario }, Highlights::default());
+        return lab_figure(args, Scenario { shown, run_check: None, ..*scenario }, Highlights::default());
     }
     let run = &log.runs[run.unwrap_or(log.first_run())];
     let last_event_by = |at| run.events.partition_point(|event| event.at <= at).saturating_sub(1) as u32;

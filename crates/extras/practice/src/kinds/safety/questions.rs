@@ -104,7 +104,9 @@ pub fn part(question: &str, variant: Variant, level: Level) -> Option<Part> {
     let claim = match &violation {
         None => Claim::Safe,
         Some(_) if !asks_for_run => Claim::Unsafe(String::new()),
-        Some(Violation { run, .. }) => Claim::Unsafe(link::encode(&Scenario { digest: None, ..run.clone() })),
+        Some(Violation { run, .. }) => {
+            Claim::Unsafe(link::encode(&Scenario { run_check: None, ..run.clone() }))
+        }
     };
 
     let definition = t!("That property says: “{definition}”", definition = tr(variant.property.about));
