@@ -7,7 +7,7 @@ use netsplit_engine::player::Player;
 use netsplit_engine::scenario::text::InputFormat;
 use netsplit_engine::status::service_status_without_remedy;
 use netsplit_lessons::example::{Example, Start};
-use netsplit_sim::{ArgumentKind, Input, MS, ServiceState, Settings, Sim, SortedMap};
+use netsplit_sim::{Input, MS, ServiceState, Settings, Sim, SortedMap};
 use netsplit_test_kit::live::wait;
 use netsplit_test_kit::status::{apply, run_for};
 use netsplit_test_support::runs::lab;
@@ -206,11 +206,7 @@ fn form_texts(player: &Player) -> Vec<String> {
     for spec in player.world().commands() {
         texts.extend([spec.label, spec.about].map(str::to_owned));
         for argument in spec.arguments {
-            let label = match argument.kind {
-                ArgumentKind::RelabelledText(_, label) | ArgumentKind::Item(_, label) => label,
-                _ => argument.name,
-            };
-            texts.extend([label, argument.default].map(str::to_owned));
+            texts.extend([argument.label, argument.default].map(str::to_owned));
             let mut typed = SortedMap::default();
             typed.insert(argument.name, "?".to_owned());
             let input = command_input(player, spec, natural_target(&player.frame(), spec), &typed).ok();

@@ -1,9 +1,7 @@
 //! A key–value state machine. It caches the last response to each client, so that a duplicate request takes
 //! effect only once (the Raft paper, §8).
 
-use netsplit_sim::{
-    ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec, NodeId, SortedMap,
-};
+use netsplit_sim::{ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec, NodeId, SortedMap};
 use netsplit_text::msg;
 use serde::Serialize;
 use std::fmt;
@@ -18,8 +16,7 @@ pub const TEXT_MAX: usize = 12;
 /// The key argument of the `write` and `read` commands.
 pub const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "x", TEXT_MAX);
 /// The value argument of the `write` command.
-pub const VALUE: ArgumentSpec =
-    ArgumentSpec { name: msg!("value"), default: "1", kind: ArgumentKind::Text(TEXT_MAX) };
+pub const VALUE: ArgumentSpec = ArgumentSpec::text(msg!("value"), "1", TEXT_MAX);
 
 pub const WRITE: CommandSpec = CommandSpec {
     name: "write",

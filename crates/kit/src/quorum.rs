@@ -6,8 +6,7 @@ use serde::Serialize;
 use smallvec::SmallVec;
 
 /// A command argument that lists the servers that should be members.
-pub const MEMBERS: ArgumentSpec =
-    ArgumentSpec { name: msg!("members"), default: "n1,n2,n3", kind: ArgumentKind::Nodes };
+pub const MEMBERS: ArgumentSpec = ArgumentSpec::new(msg!("members"), "n1,n2,n3", ArgumentKind::Nodes);
 
 /// Parses the `members` argument, a list of servers such as `n1,n2,n4`.
 ///

@@ -75,24 +75,30 @@ pub enum CommandIssuer {
 
 #[derive(Debug)]
 pub struct ArgumentSpec {
-    /// The argument's name, e.g. `key`.
+    /// The name used in links and lessons, e.g. `key`.
     pub name: &'static str,
+    /// The label of the form's field. By default, this is the name.
+    pub label: &'static str,
     /// The value that the form is prefilled with.
     pub default: &'static str,
     pub kind: ArgumentKind,
 }
 
 impl ArgumentSpec {
+    pub const fn new(name: &'static str, default: &'static str, kind: ArgumentKind) -> Self {
+        ArgumentSpec { name, label: name, default, kind }
+    }
+
     pub const fn text(name: &'static str, default: &'static str, length_max: usize) -> Self {
-        ArgumentSpec { name, default, kind: ArgumentKind::Text(length_max) }
+        Self::new(name, default, ArgumentKind::Text(length_max))
     }
 
     pub const fn item(name: &'static str, default: &'static str, length_max: usize) -> Self {
-        ArgumentSpec { name, default, kind: ArgumentKind::Item(length_max, name) }
+        Self::new(name, default, ArgumentKind::Item(length_max))
     }
 
     pub const fn node(name: &'static str, default: &'static str) -> Self {
-        ArgumentSpec { name, default, kind: ArgumentKind::Node }
+        Self::new(name, default, ArgumentKind::Node)
     }
 }
 
@@ -100,10 +106,8 @@ impl ArgumentSpec {
 pub enum ArgumentKind {
     /// Text of at most this many characters.
     Text(usize),
-    /// Like `Text`, but a form shows this label instead of the argument's name, which old links rely on.
-    RelabelledText(usize, &'static str),
-    /// Like `RelabelledText`, for the name of something stored, such as a key or a row. A form suggests the run's own.
-    Item(usize, &'static str),
+    /// Like `Text`, for the name of something stored, such as a key or a row. A form suggests the run's own.
+    Item(usize),
     /// The name of a node that offers the command.
     Node,
     /// The name of a node with this role (see [`NodeSpec::role`](super::NodeSpec::role)).

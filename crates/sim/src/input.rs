@@ -273,10 +273,10 @@ pub enum InputError {
 #[cfg(test)]
 mod tests {
     use super::CommandCall;
-    use crate::{ArgumentKind, ArgumentSpec, CommandError, CommandIssuer, CommandSpec};
+    use crate::{ArgumentSpec, CommandError, CommandIssuer, CommandSpec};
 
-    const ROW: ArgumentSpec = ArgumentSpec { name: "row", default: "", kind: ArgumentKind::Text(7) };
-    const VALUE: ArgumentSpec = ArgumentSpec { name: "value", default: "", kind: ArgumentKind::Text(20) };
+    const ROW: ArgumentSpec = ArgumentSpec::text("row", "", 7);
+    const VALUE: ArgumentSpec = ArgumentSpec::text("value", "", 20);
 
     const fn command(name: &'static str, arguments: &'static [ArgumentSpec]) -> CommandSpec {
         CommandSpec { name, label: "", about: "", at: &[], issuer: CommandIssuer::User, arguments }

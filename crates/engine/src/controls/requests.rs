@@ -66,8 +66,7 @@ pub fn fresh_arguments(
     target: Option<NodeId>,
 ) -> SortedMap<&'static str, String> {
     let mut fresh = SortedMap::default();
-    for argument in
-        command.arguments.iter().filter(|argument| matches!(argument.kind, ArgumentKind::Item(..)))
+    for argument in command.arguments.iter().filter(|argument| matches!(argument.kind, ArgumentKind::Item(_)))
     {
         if let Some(item) = own_item(player) {
             fresh.insert(argument.name, item);

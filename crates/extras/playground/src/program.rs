@@ -284,14 +284,10 @@ fn kinds(manifest: &Manifest, clients: bool) -> Vec<&'static str> {
 fn commands(manifest: &Manifest, has_clients: bool) -> Vec<CommandSpec> {
     let clients = kinds(manifest, true);
     let at: &[&str] = if clients.is_empty() { kinds(manifest, false) } else { clients }.leak();
-    let argument = |(name, default): &(String, String)| ArgumentSpec {
-        name: name.clone().leak(),
-        default: crate::interner::shortened(default, ARGUMENT_CHARS_MAX).leak(),
-        kind: if name == KEY.name {
-            ArgumentKind::Item(ARGUMENT_CHARS_MAX, KEY.name)
-        } else {
-            ArgumentKind::Text(ARGUMENT_CHARS_MAX)
-        },
+    let argument = |(name, default): &(String, String)| {
+        let kind = if name == KEY.name { ArgumentKind::Item } else { ArgumentKind::Text };
+        let default = crate::interner::shortened(default, ARGUMENT_CHARS_MAX).leak();
+        ArgumentSpec::new(name.clone().leak(), default, kind(ARGUMENT_CHARS_MAX))
     };
     let command = |(handler, arguments): (&Handler, &Arguments)| CommandSpec {
         name: handler.name,

@@ -85,15 +85,9 @@ fn argument_view(
         changed.insert(argument.name, value);
         values.set(changed);
     });
-    let label = match argument.kind {
-        ArgumentKind::RelabelledText(_, label) | ArgumentKind::Item(_, label) => label,
-        _ => argument.name,
-    };
     let oninput = set.reform(|event: InputEvent| event.target_unchecked_into::<HtmlInputElement>().value());
     let control = match argument.kind {
-        ArgumentKind::Text(longest)
-        | ArgumentKind::Item(longest, _)
-        | ArgumentKind::RelabelledText(longest, _) => {
+        ArgumentKind::Text(longest) | ArgumentKind::Item(longest) => {
             html! { <input class="field" name={argument.name} {value} maxlength={longest.to_string()} {oninput} autocomplete="off" /> }
         }
         ArgumentKind::Nodes => {
@@ -114,5 +108,5 @@ fn argument_view(
             html! { <select class="field" name={argument.name} {autofocus} {onchange}>{ for options.iter().map(option) }</select> }
         }
     };
-    html! { <label key={argument.name} class="line">{ capital(tr(label)) }{ control }</label> }
+    html! { <label key={argument.name} class="line">{ capital(tr(argument.label)) }{ control }</label> }
 }

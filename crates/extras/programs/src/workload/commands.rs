@@ -3,7 +3,7 @@
 //! Only what a test could also send is accepted, so that no program is blamed for a request outside its workload.
 
 use super::{MicroOperation, Request, Workload};
-use netsplit_sim::{ArgumentKind, ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec};
+use netsplit_sim::{ArgumentSpec, CommandCall, CommandError, CommandIssuer, CommandSpec};
 use netsplit_text::{msg, t, thousands};
 use std::collections::BTreeSet;
 
@@ -13,7 +13,7 @@ const DELTA_MAX: i64 = 1_000_000;
 const TEXT_MAX: usize = 100;
 
 const fn argument(name: &'static str, default: &'static str) -> ArgumentSpec {
-    ArgumentSpec { name, default, kind: ArgumentKind::Text(TEXT_MAX) }
+    ArgumentSpec::text(name, default, TEXT_MAX)
 }
 
 const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "1", TEXT_MAX);

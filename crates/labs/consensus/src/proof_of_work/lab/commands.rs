@@ -6,8 +6,7 @@ use netsplit_sim::prelude::*;
 /// The maximum length of a note in a block, in characters.
 const WORDS_MAX: usize = 40;
 
-const TO: ArgumentSpec =
-    ArgumentSpec { name: msg!("to"), default: "shop", kind: ArgumentKind::NodeOfRole("shop") };
+const TO: ArgumentSpec = ArgumentSpec::new(msg!("to"), "shop", ArgumentKind::NodeOfRole("shop"));
 const BLOCK: ArgumentSpec = ArgumentSpec::text(msg!("block"), "1", 8);
 const WORDS: ArgumentSpec = ArgumentSpec::text(msg!("words"), "I was never here", WORDS_MAX);
 

@@ -11,8 +11,7 @@ use netsplit_sim::{LogIndexMarker, StartingState};
 /// The most entries in a row of the panel.
 const COLUMNS: u64 = 60;
 
-const SOURCE: ArgumentSpec =
-    ArgumentSpec { name: msg!("source"), default: "n2", kind: ArgumentKind::NodeOfRole("server") };
+const SOURCE: ArgumentSpec = ArgumentSpec::new(msg!("source"), "n2", ArgumentKind::NodeOfRole("server"));
 
 pub fn term(number: u64) -> Epoch {
     Epoch { word: msg!("term"), mark: "T", number }

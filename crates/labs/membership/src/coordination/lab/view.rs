@@ -6,7 +6,7 @@ use crate::coordination::{Command, Config, Kind, Message, Node, Phase, Recipe, T
 use netsplit_sim::prelude::*;
 
 const DURATION: ArgumentSpec =
-    ArgumentSpec { name: "ms", default: "200", kind: ArgumentKind::RelabelledText(4, msg!("milliseconds")) };
+    ArgumentSpec { label: msg!("milliseconds"), ..ArgumentSpec::text("ms", "200", 4) };
 const DATABASE: ArgumentSpec = ArgumentSpec::text(msg!("database"), "2", 1);
 
 impl ProtocolView for Node {

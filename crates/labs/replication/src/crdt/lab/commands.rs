@@ -15,11 +15,8 @@ const LETTERS: ArgumentSpec = ArgumentSpec::text(msg!("letters"), "1", 7);
 const TEXT: ArgumentSpec = ArgumentSpec::text(msg!("text"), "cake", TEXT_MAX);
 const GUESTS: ArgumentSpec = ArgumentSpec::text(msg!("guests"), "1", 5);
 const TITLE: ArgumentSpec = ArgumentSpec::text(msg!("title"), "Picnic", WORD_MAX);
-const THING: ArgumentSpec = ArgumentSpec {
-    name: "thing",
-    default: "juice",
-    kind: ArgumentKind::RelabelledText(WORD_MAX, msg!("item")),
-};
+const THING: ArgumentSpec =
+    ArgumentSpec { label: msg!("item"), ..ArgumentSpec::text("thing", "juice", WORD_MAX) };
 
 pub const COMMANDS: Commands<Replica> = commands! {
     "insert"(AT, TEXT) at "device": "Insert",

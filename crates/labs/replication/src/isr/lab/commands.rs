@@ -6,8 +6,7 @@ use netsplit_sim::prelude::*;
 
 const VALUE: ArgumentSpec = ArgumentSpec::text(msg!("value"), "x", VALUE_MAX);
 const OFFSET: ArgumentSpec = ArgumentSpec::text(msg!("offset"), "0", VALUE_MAX);
-const BROKER: ArgumentSpec =
-    ArgumentSpec { name: msg!("broker"), default: "b2", kind: ArgumentKind::NodeOfRole("broker") };
+const BROKER: ArgumentSpec = ArgumentSpec::new(msg!("broker"), "b2", ArgumentKind::NodeOfRole("broker"));
 
 pub const COMMANDS: Commands<Isr> = commands! {
     "produce"(VALUE) at "producer": "Produce",

@@ -4,8 +4,7 @@ use super::picture;
 use crate::caches::{Command, Job, Kind, Node, Price, Timer};
 use netsplit_sim::prelude::*;
 
-const PRICE: ArgumentSpec =
-    ArgumentSpec { name: "price", default: "12", kind: ArgumentKind::RelabelledText(5, msg!("value")) };
+const PRICE: ArgumentSpec = ArgumentSpec { label: msg!("value"), ..ArgumentSpec::text("price", "12", 5) };
 
 fn parse_price(line: &CommandCall) -> Result<Price, CommandError> {
     let euros = line.arg("price").and_then(|text| text.trim().parse().ok()).filter(|euros| *euros < 100_000);

@@ -1,8 +1,7 @@
 use crate::placement::{Command, KEYS, Placement, key_title};
 use netsplit_sim::prelude::*;
 
-const NODE: ArgumentSpec =
-    ArgumentSpec { name: msg!("node"), default: "n6", kind: ArgumentKind::NodeOfRole("node") };
+const NODE: ArgumentSpec = ArgumentSpec::new(msg!("node"), "n6", ArgumentKind::NodeOfRole("node"));
 const NAME_MAX: usize = netsplit_sim::StateField::LABEL_MAX as usize;
 const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "k1", NAME_MAX);
 const SHOWN_KEYS: ArgumentSpec = ArgumentSpec::text(msg!("keys"), "k1 k2 k3", 160);

@@ -5,8 +5,7 @@ use netsplit_sim::prelude::*;
 use std::rc::Rc;
 
 const KEY: ArgumentSpec = ArgumentSpec::item(msg!("key"), "K", 1);
-const GROUP: ArgumentSpec =
-    ArgumentSpec { name: msg!("group"), default: "g2", kind: ArgumentKind::NodeOfRole("group") };
+const GROUP: ArgumentSpec = ArgumentSpec::new(msg!("group"), "g2", ArgumentKind::NodeOfRole("group"));
 const NEW_GROUP: ArgumentSpec = ArgumentSpec { default: "g3", ..GROUP };
 
 pub const COMMANDS: Commands<Node> = commands! {

@@ -5,11 +5,9 @@ use netsplit_sim::prelude::*;
 
 const AMOUNT_DIGITS: usize = 6;
 
-const FROM: ArgumentSpec =
-    ArgumentSpec { name: msg!("from"), default: "p1", kind: ArgumentKind::NodeOfRole("participant") };
-const TO: ArgumentSpec = ArgumentSpec { name: msg!("to"), default: "p2", kind: ArgumentKind::Nodes };
-const PARTICIPANTS: ArgumentSpec =
-    ArgumentSpec { name: msg!("participants"), default: "", kind: ArgumentKind::Nodes };
+const FROM: ArgumentSpec = ArgumentSpec::new(msg!("from"), "p1", ArgumentKind::NodeOfRole("participant"));
+const TO: ArgumentSpec = ArgumentSpec::new(msg!("to"), "p2", ArgumentKind::Nodes);
+const PARTICIPANTS: ArgumentSpec = ArgumentSpec::new(msg!("participants"), "", ArgumentKind::Nodes);
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "30", AMOUNT_DIGITS);
 
 pub const COMMANDS: Commands<Commit> = commands! {

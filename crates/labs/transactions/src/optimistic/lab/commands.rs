@@ -4,7 +4,7 @@ use netsplit_sim::prelude::*;
 use std::sync::LazyLock;
 
 const ACCOUNT: ArgumentSpec =
-    ArgumentSpec { name: "account", default: "Bob", kind: ArgumentKind::Item(ROW_NAME_MAX, msg!("row")) };
+    ArgumentSpec { label: msg!("row"), ..ArgumentSpec::item("account", "Bob", ROW_NAME_MAX) };
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "1", 5);
 
 pub const COMMANDS: Commands<Node> = commands! {

@@ -3,7 +3,7 @@ use crate::spanner::{Command, Job, Node, SHARDS, account, account_id};
 use netsplit_sim::prelude::*;
 
 const ACCOUNT: ArgumentSpec =
-    ArgumentSpec { name: "account", default: "x", kind: ArgumentKind::Item(ROW_NAME_MAX, msg!("row")) };
+    ArgumentSpec { label: msg!("row"), ..ArgumentSpec::item("account", "x", ROW_NAME_MAX) };
 const AMOUNT: ArgumentSpec = ArgumentSpec::text(msg!("amount"), "10", 5);
 
 pub const COMMANDS: Commands<Node> = commands! {
