@@ -103,6 +103,15 @@ mod tests {
     }
 
     #[test]
+    fn a_role_is_named_by_its_id_or_its_wording() {
+        let lab = labs::find("placement").expect("it exists"); // tidy-ok: a test
+        let player = Player::new(Setup::new(lab, Settings::new(), 1)).expect("the lab as it is");
+        for line in ["kill outside", "kill spare"] {
+            assert_eq!(read(line, &player).ok(), Some(vec![Input::Crash(NodeId(6))]), "{line}");
+        }
+    }
+
+    #[test]
     fn a_role_resolves_to_the_node_that_has_it() {
         let lab = labs::all()[0];
         let mut player = Player::new(Setup::new(lab, Settings::new(), 1)).expect("the lab as it is");

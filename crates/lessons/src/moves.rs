@@ -11,7 +11,7 @@ use netsplit_engine::scenario::text::{TextError, known_word, parse_setting};
 use netsplit_engine::scenario::{LimitError, Limits};
 use netsplit_kit::lab::Aim;
 use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role};
-use netsplit_sim::{GivenLine, Input, NodeId, SettingError, When};
+use netsplit_sim::{GivenLine, Input, Label, NodeId, SettingError, When};
 
 /// The prefix that marks a wait for a property violation rather than for a milestone.
 const VIOLATION: &str = "violation of ";
@@ -208,12 +208,39 @@ fn speed(pace: Pace) -> SpeedMode {
 pub fn aim(name: &str, player: &Player) -> Aim<String> {
     if let Some(property) = name.strip_prefix(VIOLATION) {
         let verdicts = player.world().verdicts();
-        let known = verdicts.iter().map(|verdict| verdict.property.label.id());
-        return Aim::Violate(known_word(property.trim_matches('"'), known).to_owned());
+        let properties: Vec<_> = verdicts.iter().map(|verdict| verdict.property.label).collect();
+        return Aim::Violate(id_for(property.trim_matches('"'), &properties).to_owned());
     }
-    let lab = player.lab();
-    let milestones = lab.about.sentences().filter_map(|template| template.milestone);
-    let known = milestones.flat_map(|label| [label.id(), label.english()]);
-    let known = known.chain(lab.about.sentences().map(|template| template.id));
-    Aim::Reach(lab.milestone_id(known_word(name.trim_matches('"'), known)).to_owned())
+    let sentences = || player.lab().about.sentences();
+    let milestones: Vec<_> = sentences().filter_map(|template| template.milestone).collect();
+    let name = id_for(name.trim_matches('"'), &milestones);
+    Aim::Reach(known_word(name, sentences().map(|template| template.id)).to_owned())
+}
+
+/// Returns the id of the label that has `name` as its id or else as its wording. An unknown name is returned as it is.
+fn id_for<'a>(name: &'a str, labels: &[Label]) -> &'a str {
+    let name = known_word(name, labels.iter().flat_map(|label| [label.id(), label.english()]));
+    let is_id = labels.iter().any(|label| label.id() == name);
+    labels.iter().find(|label| !is_id && label.english() == name).map_or(name, |label| label.id())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::aim;
+    use netsplit_catalogue::labs;
+    use netsplit_engine::lab::Settings;
+    use netsplit_engine::player::{Player, Setup};
+    use netsplit_kit::lab::Aim;
+
+    #[test]
+    fn a_wait_names_a_milestone_or_a_property_by_its_id_or_its_wording() {
+        let lab = labs::find("deployment").expect("it exists"); // tidy-ok: a test
+        let player = Player::new(Setup::new(lab, Settings::new(), 1)).expect("the lab as it is");
+        for name in ["goes back", "rolling back", "Rolling Back"] {
+            assert_eq!(aim(name, &player), Aim::Reach("goes back".to_owned()));
+        }
+        for name in ["violation of Nothing Is Broken Off", "violation of No Request Is Dropped"] {
+            assert_eq!(aim(name, &player), Aim::Violate("Nothing Is Broken Off".to_owned()));
+        }
+    }
 }

@@ -73,8 +73,9 @@ fn is_plural(plural: &str, role: &str) -> bool {
 /// Returns the nodes whose role matches, ordered by descending epoch and then by id. A node that isn't up is
 /// matched by its health instead, such as `crashed`.
 fn in_role(frame: &Frame, matches_role: impl Fn(&str) -> bool) -> Vec<NodeId> {
-    let holds_role = |node: &&NodeFrame| {
-        matches_role(if node.health == Health::Up { node.glyph.role.id() } else { node.health.as_str() })
+    let holds_role = |node: &&NodeFrame| match node.health {
+        Health::Up => matches_role(node.glyph.role.id()) || matches_role(node.glyph.role.english()),
+        health => matches_role(health.as_str()),
     };
     let nodes: Vec<&NodeFrame> = frame.nodes.iter().filter(holds_role).collect();
     let age = |node: &&NodeFrame| u64::MAX - node.glyph.epoch.map_or(0, |epoch| epoch.number);

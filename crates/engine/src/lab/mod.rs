@@ -157,13 +157,6 @@ impl Lab {
         names
     }
 
-    /// Returns the id of the milestone that a transcript calls `name`. An id, or an unknown name, is returned as it is.
-    pub fn milestone_id<'a>(&self, name: &'a str) -> &'a str {
-        let labels = || self.about.sentences().filter_map(|template| template.milestone);
-        let is_id = labels().any(|label| label.id() == name);
-        labels().find(|label| !is_id && label.english() == name).map_or(name, |label| label.id())
-    }
-
     /// Returns the display name of a milestone, or `id` itself if the milestone is unknown.
     pub fn milestone_name<'a>(&self, id: &'a str) -> &'a str {
         let mut labels = self.about.sentences().filter_map(|template| template.milestone);
