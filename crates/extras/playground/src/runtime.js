@@ -307,8 +307,7 @@
       crashedLook: drawing(crashedLook),
       firstFigure: drawing(() => optional("figure")?.(names.map((_, index) => started(index)), {}, run)),
       liveFigure: drawing((states, notes, skewedClocks) => optional("figure")?.(readStates(states, skewedClocks), notes, run)),
-      // Older programs can have a `status` that means something else, so one that isn't an exported function is no mistake.
-      status: drawing((states, notes, skewedClocks) => typeof protocol.status === "function" && protocol.status(readStates(states, skewedClocks), notes, run)),
+      status: drawing((states, notes, skewedClocks) => optional("status")?.(readStates(states, skewedClocks), notes, run)),
       hasCarries: drawing(() => optional("carries") !== undefined),
       carried: drawing((message, type) => optional("carries")?.(message, type)),
     };

@@ -1,6 +1,7 @@
 //! Tests the status that a program can supply.
 
-use super::{run, run_with};
+use super::{lab, run, run_with};
+use netsplit_playground::Program;
 use netsplit_sim::{Input, NodeId, ServiceState};
 
 #[test]
@@ -22,4 +23,13 @@ fn a_faulty_status_does_not_stop_the_run() {
         let world = run(&format!("export const nodes = 2; export const status = {status};"), 10);
         assert!(world.status().is_none() && !world.is_stuck(), "{status}");
     }
+}
+
+#[test]
+fn a_status_that_is_not_exported_gets_a_hint() {
+    let source = r#"export const nodes = 2; const status = () => ({ state: "blocked", text: "No." });"#;
+    let world = run(source, 10);
+    assert!(world.status().is_none() && !world.is_stuck());
+    let hint = Program::of(lab(source)).and_then(Program::picture_mistake).expect("there is a hint");
+    assert!(hint.explanation().contains("`status` isn't exported"), "{hint}");
 }
