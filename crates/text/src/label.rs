@@ -5,8 +5,8 @@ use serde::{Serialize, Serializer};
 
 /// A name with two forms: a stable id for links, lessons and files, and text for display.
 ///
-/// Create labels with [`label!`](crate::label). The id is the original wording and stays the same when the
-/// text is reworded, so existing links and files keep working.
+/// Create labels with [`label!`](crate::label). The id never changes: people store it, scripts receive it in
+/// events, and a homework task's fingerprint hashes it.
 #[derive(Clone, Copy, Debug)]
 pub struct Label {
     id: &'static str,
