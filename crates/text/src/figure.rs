@@ -57,15 +57,14 @@ pub fn shown(value: f64, places: u32) -> String {
     marked(fixed(value, places))
 }
 
-/// Capitalises the first letter of `text`, if it is a Latin-1 letter. `char::to_uppercase` would add 7 KB of Unicode
-/// tables to the first download.
+/// Capitalises the first letter of `text`, unless it is a symbol such as `φ` or `µ`, whose capital means something
+/// else, or `ß`, whose capital is two letters.
 pub fn capital(text: &str) -> String {
-    let upper = |letter: char| match u8::try_from(letter) {
-        Ok(code @ (b'a'..=b'z' | 0xe0..=0xf6 | 0xf8..=0xfe)) => char::from(code - 0x20),
-        _ => letter,
-    };
     let mut letters = text.chars();
-    letters.next().map(upper).into_iter().chain(letters).collect()
+    match letters.next() {
+        None | Some('α'..='ω' | 'µ' | 'ß') => text.to_owned(),
+        Some(first) => first.to_uppercase().chain(letters).collect(),
+    }
 }
 
 /// Formats a number in machine-readable form with `places` decimal places, as in `2.0`. Using `{:.1}` instead
@@ -94,7 +93,13 @@ mod tests {
 
     #[test]
     fn a_first_letter_with_an_accent_is_capitalised() {
-        assert_eq!(["élodie", "über", "ann", ""].map(capital), ["Élodie", "Über", "Ann", ""]);
+        assert_eq!(["élodie", "łukasz", "ann", ""].map(capital), ["Élodie", "Łukasz", "Ann", ""]);
+    }
+
+    #[test]
+    fn a_symbol_is_not_capitalised() {
+        let texts = ["φ threshold", "µs", "ß"];
+        assert_eq!(texts.map(capital), texts);
     }
 
     #[test]
