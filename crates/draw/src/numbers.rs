@@ -1,7 +1,7 @@
 //! Number formatting for the page.
 
-use netsplit_sim::{Micros, format_decimal};
-use netsplit_text::decimal_mark;
+use netsplit_sim::Micros;
+use netsplit_text::{decimal_mark, rounded};
 
 pub use netsplit_text::{capital, clock, fixed, seconds, shown, thousands};
 
@@ -24,7 +24,7 @@ pub fn round_steps() -> impl Iterator<Item = u64> {
 
 /// Formats a number with at most `places` decimals, such as `2` or `2.5`.
 pub fn number(value: f64, places: u32) -> String {
-    format_decimal(libm::round(value * 10_u64.pow(places) as f64) as i64, places)
+    rounded(value, places).to_string()
 }
 
 /// Formats an SVG `translate()` for a `transform` attribute.
@@ -34,11 +34,7 @@ pub fn translate(x: f64, y: f64) -> String {
 
 /// Formats a coordinate for an SVG attribute, rounded to a tenth of a pixel.
 pub fn px(value: f64) -> String {
-    let tenths = libm::round(value * 10.0) as i64;
-    let whole = tenths.unsigned_abs() / 10;
-    let rest = tenths.unsigned_abs() % 10;
-    let sign = if tenths < 0 { "-" } else { "" };
-    if rest == 0 { format!("{sign}{whole}") } else { format!("{sign}{whole}.{rest}") }
+    number(value, 1)
 }
 
 #[cfg(test)]

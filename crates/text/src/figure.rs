@@ -67,19 +67,21 @@ pub fn capital(text: &str) -> String {
     }
 }
 
-/// Formats a number in machine-readable form with `places` decimal places, as in `2.0`. Using `{:.1}` instead
-/// would add 20 KB of exact float conversion code to the module.
+/// Rounds to `places` decimal places for display. Halves go away from zero, whereas `{:.1}` takes them to the even
+/// digit. The result is never `-0` or NaN.
+pub fn rounded(value: f64, places: u32) -> f64 {
+    let scale = 10_u64.pow(places) as f64;
+    let steps = (value * scale).round() as i64;
+    steps as f64 / scale
+}
+
+/// Formats a number in machine-readable form with `places` decimal places, as in `2.0`.
 pub fn fixed(value: f64, places: u32) -> String {
-    if !value.is_finite() {
-        return "–".to_owned();
+    if value.is_finite() {
+        format!("{:.*}", places as usize, rounded(value, places))
+    } else {
+        "–".to_owned()
     }
-    let scale = 10_u64.pow(places);
-    let scaled = libm::round(value.abs() * scale as f64) as u64;
-    let sign = if value < 0.0 && scaled > 0 { "-" } else { "" };
-    if places == 0 {
-        return format!("{sign}{scaled}");
-    }
-    format!("{sign}{}.{:0width$}", scaled / scale, scaled % scale, width = places as usize)
 }
 
 #[cfg(test)]
@@ -109,5 +111,6 @@ mod tests {
             [fixed(2.0, 1), fixed(-0.04, 1), fixed(-1.256, 2), fixed(7.5, 0)],
             ["2.0", "0.0", "-1.26", "8"]
         );
+        assert_eq!([fixed(2.5, 0), fixed(-0.25, 1), fixed(f64::NAN, 1)], ["3", "-0.3", "–"]);
     }
 }

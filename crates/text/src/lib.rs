@@ -15,7 +15,7 @@ mod label;
 mod part;
 mod script;
 
-pub use figure::{capital, clock, decimal_mark, fixed, marked, seconds, shown, thousands, unmarked};
+pub use figure::{capital, clock, decimal_mark, fixed, marked, rounded, seconds, shown, thousands, unmarked};
 pub use label::Label;
 pub use part::write_part;
 pub use script::{is_right_to_left, is_wide, word_count};
