@@ -10,13 +10,6 @@ pub fn milliseconds(at: Micros) -> String {
     format!("{}{}{} ms", at / 1_000, decimal_mark(), at % 1_000 / 100)
 }
 
-/// Clamps `value` to `low..=high`. Use this instead of `f64::clamp` when the bounds aren't constants. The
-/// panic message in `f64::clamp` includes the bounds, which adds 20 KB of float formatting code to the Wasm
-/// module.
-pub fn within(value: f64, low: f64, high: f64) -> f64 {
-    value.max(low).min(high)
-}
-
 /// Returns the steps that suit an axis, in ascending order: 1, 2 and 5 times each power of ten.
 pub fn round_steps() -> impl Iterator<Item = u64> {
     (0..u64::MAX.ilog10()).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)))

@@ -1,7 +1,6 @@
 //! Maps values to positions on an axis, and chooses the ticks.
 
 use super::Axis;
-use crate::numbers::within;
 
 /// An axis is logarithmic if its maximum is at least this many times its minimum. On a linear axis, the small
 /// values would be indistinguishable.
@@ -34,7 +33,7 @@ impl Scale {
 
     /// Returns the position of `value` in px, clamped to the axis.
     pub fn at(&self, value: f64) -> f64 {
-        let value = within(value, self.low, self.high);
+        let value = value.max(self.low).min(self.high);
         let part = if self.log {
             libm::log(value / self.low) / libm::log(self.high / self.low)
         } else {

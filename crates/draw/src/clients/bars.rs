@@ -1,6 +1,5 @@
 //! Computes the layout of the bars that show client operations.
 
-use crate::numbers::within;
 use crate::stage::primitives::geometry::Point;
 use netsplit_sim::{Micros, NodeId, NodeSet, Operation, Outcome, SharedVec, float_sort_key, sorted_indices};
 use netsplit_text::{t, tr, tr_as};
@@ -110,7 +109,7 @@ pub fn orders(
     for bar in &chart.bars {
         let Some((operation, at)) = history.get(bar.number).zip(at(bar.number)) else { continue };
         let PlacedBar { left, top, width, .. } = *bar;
-        let x = within((at - start as f64) * scale, left, left + width);
+        let x = ((at - start as f64) * scale).max(left).min(left + width);
         let point = (bar.number, Point::new(x, top + 20.0));
         match keys.iter_mut().find(|(key, _)| *key == operation.key) {
             Some((_, points)) => points.push(point),

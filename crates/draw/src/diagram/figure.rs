@@ -7,7 +7,7 @@ use super::piece::{chunk_markup, newest};
 use super::scale::{CHUNK, Lanes, TOP, View, Window, clamp_scale, first_scale, gutter};
 use super::scene::{ChunkContext, detail, events_between, flight_max, room};
 use crate::markup::{Element, Markup};
-use crate::numbers::{milliseconds, px, within};
+use crate::numbers::{milliseconds, px};
 use netsplit_engine::player::Player;
 use netsplit_engine::player::queries::TimeAxis;
 use netsplit_sim::{LogicalClockDisplay, Micros, NodeId, SortedSet, When};
@@ -28,7 +28,7 @@ const FRAME: f64 = TOP + super::scale::BOTTOM;
 
 /// Returns a suitable diagram height for `nodes` lanes, in px.
 pub fn height(nodes: usize) -> f64 {
-    within(nodes as f64 * LANE + FRAME, 160.0, 360.0)
+    (nodes as f64 * LANE + FRAME).clamp(160.0, 360.0)
 }
 
 const DESCRIBED_LINES_MAX: usize = 12;
@@ -105,7 +105,7 @@ fn window(player: &Player, axis: &TimeAxis, width: f64, span: Option<(Micros, Mi
         let now = axis.playhead(&player.timeline);
         // A run by hand is shown from its first step, if at all possible.
         let steps = now - axis.time(player.current_instant().at) as f64;
-        let scale = within((PLAYHEAD * width - MARGIN) / steps.max(1.0), SQUEEZE_MIN * usual, usual);
+        let scale = ((PLAYHEAD * width - MARGIN) / steps.max(1.0)).clamp(SQUEEZE_MIN * usual, usual);
         return Window::new(View::Panned(now - PLAYHEAD * width / scale), now, scale, width, false);
     };
     let from = axis.time(from);

@@ -3,7 +3,7 @@
 use super::backdrop::patterns;
 use super::scale::{LABEL, Lanes, Window};
 use crate::markup::{Element, Markup};
-use crate::numbers::{px, translate, within};
+use crate::numbers::{px, translate};
 
 /// The contents of a diagram, from back to front. A figure's layers are [`Markup`]. The page uses its own
 /// nodes instead, so that it can keep the layers that haven't changed.
@@ -51,7 +51,7 @@ impl<Layer: FromIterator<Layer>> Layers<Layer> {
         };
         let shifted = |x: f64| Element::new("g").attribute("transform", translate(x, 0.0));
         let scrolled = |layer: Layer| wrap(shifted(self.shift), vec![layer]);
-        let edge = within(self.edge.unwrap_or(window.width), 0.0, window.width);
+        let edge = self.edge.unwrap_or(window.width).max(0.0).min(window.width);
         let ticks = wrap(clip("plot", self.clips_ticks), vec![scrolled(self.ticks)]);
         let run = wrap(clip("clip", self.edge.is_some()), vec![scrolled(self.run)]);
         let plot = wrap(clip("plot", true), vec![run, scrolled(self.marks), self.cursors]);

@@ -3,7 +3,6 @@
 
 use crate::page::widgets::markup::element_view;
 use netsplit_draw::class::class;
-use netsplit_draw::numbers::within;
 use netsplit_draw::tree::{View, node_for_key, span, tree, width};
 use netsplit_kit::sha256::Hash;
 use netsplit_sim::{BlockBranchStatus, BlockTree, BlockTreeNode, SortedSet};
@@ -71,7 +70,7 @@ pub fn BlockTreePanel(props: &Props) -> Html {
     };
     let zoom = |to: f64| {
         let scale = scale.clone();
-        Callback::from(move |_: MouseEvent| scale.set(within(*scale * to, SCALES.0, SCALES.1)))
+        Callback::from(move |_: MouseEvent| scale.set((*scale * to).clamp(SCALES.0, SCALES.1)))
     };
     let all = {
         let scale = scale.clone();
@@ -79,7 +78,7 @@ pub fn BlockTreePanel(props: &Props) -> Html {
         let whole = width(&props.tree, 1.0);
         Callback::from(move |_: MouseEvent| {
             if let Some(scroll) = scroll.cast::<Element>() {
-                scale.set(within(f64::from(scroll.client_width()) / whole, SCALES.0, 1.0));
+                scale.set((f64::from(scroll.client_width()) / whole).clamp(SCALES.0, 1.0));
             }
         })
     };

@@ -5,7 +5,6 @@ use super::islands::Splitter;
 use super::tree::{Options, Selection, Tree, Variant};
 use super::{FigureRole, FigureSize, LayoutRequest, Viewport};
 use crate::breakpoints::{COLUMN_MAX, PHONE_MAX};
-use crate::numbers::within;
 use crate::stage::card::CardSize;
 use crate::stage::layout::tear::Tear;
 use crate::stage::layout::{Detail, Layout, Spot};
@@ -267,7 +266,7 @@ impl LayoutRequest {
         let Insets { top, bottom } = self.viewport.insets;
         // Discs need less width than cards, so a figure in outline can keep its margin.
         let least = if self.is_figure && self.is_outline { MARGIN_PHONE } else { 2.0 };
-        let on_phone = within((width - PHONE_ROOM) / 2.0, least, MARGIN_PHONE);
+        let on_phone = ((width - PHONE_ROOM) / 2.0).clamp(least, MARGIN_PHONE);
         let margin = if width < COLUMN_MAX { on_phone } else { MARGIN_WIDE };
         Rect::new(margin, top, width - 2.0 * margin, height - top - bottom)
     }
@@ -286,7 +285,8 @@ impl Search<'_> {
         };
         let Some(best) = self.best_for_figure().or_else(|| self.best()) else { return (layout, 0) };
         let least = if request.viewport.big { PROJECTOR_SCALE.min(best.fit).max(1.0) } else { 1.0 };
-        let scale = within(libm::floor(best.fit / AIR * SCALE_STEPS) / SCALE_STEPS, least, self.scale_max());
+        let scale =
+            (libm::floor(best.fit / AIR * SCALE_STEPS) / SCALE_STEPS).max(least).min(self.scale_max());
         layout.size = (layout.size.0 / scale, layout.size.1 / scale);
         layout.scale = scale;
         layout.detail = best.options.detail;

@@ -2,7 +2,6 @@
 
 use super::FigureContext;
 use super::arrows::{arrow, pill, pill_area};
-use crate::numbers::within;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::kind::{Block, Kind, ParentLink};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
@@ -156,7 +155,7 @@ fn places(nodes: &[BlockTreeNode], is_backed: &[bool], rect: Rect) -> Vec<Option
     let count = used.len().max(2) as f64;
     let step = Point::new(span / gaps as f64, (rect.height / count).min(ROW_MAX));
     let corner = rect.at + Point::new(MARKER, (rect.height - step.y * count) / 2.0 + MARKER + GAP);
-    let height = within(step.y - MARKER - PADDING, MARKER, BLOCK_HEIGHT_MAX);
+    let height = (step.y - MARKER - PADDING).clamp(MARKER, BLOCK_HEIGHT_MAX);
     let place = |(node, row): (&BlockTreeNode, &usize)| {
         let x = column(node)? as f64;
         let y = used.binary_search(row).ok()? as f64;
@@ -284,7 +283,7 @@ fn markers(
     let total = length(&names).min(room);
     // Only a single name can still be too long.
     let excess = length(&names) - total;
-    let mut left = within(place.middle().x - total / 2.0, span.0, span.1 - total);
+    let mut left = (place.middle().x - total / 2.0).max(span.0).min(span.1 - total);
     let area = Rect::new(left, place.at.y - MARKER - GAP + 1.0, total, MARKER);
     for (nth, (name, colour)) in names.iter().enumerate() {
         let width = natural(name) - if nth == 0 { excess } else { 0.0 };
@@ -312,7 +311,7 @@ fn remark(out: &mut Shapes, note: &Note, block: Rect, room: Rect, taken: &mut Ve
     let height = font.height() * after.len() as f64;
     let beside = Rect::new(block.right() + PADDING, block.middle().y - height / 2.0, widest, height);
     let width = font.width(&note.text);
-    let left = within(block.middle().x - width / 2.0, room.at.x, room.right() - width);
+    let left = (block.middle().x - width / 2.0).max(room.at.x).min(room.right() - width);
     let under = Rect::new(left, block.bottom() + 2.0, width, font.height());
     let is_free = |place: &Rect| place.right() <= room.right() + 0.5 && !place.overlaps_any(taken);
     let choices = [(beside, after), (under, vec![note.text.clone()])];

@@ -163,7 +163,7 @@ fn lone_interval(out: &mut Shapes, plot: Plot, bar: &IntervalBar, ends: &[String
     }
     out.rect(outline, SMALL_CORNER, (Kind::Interval, tone));
     // Whether the mark lies within the interval is the point of this chart, so the bar must not hide it.
-    let cut = crate::numbers::within(plot.mark, outline.at.x, outline.right());
+    let cut = plot.mark.max(outline.at.x).min(outline.right());
     out.line(Point::new(plot.mark, outline.at.y), Point::new(plot.mark, axis), (Kind::Instant, "tone-lead"));
     let before = cut - outline.at.x;
     let after = outline.right() - cut;

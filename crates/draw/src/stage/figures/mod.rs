@@ -37,7 +37,7 @@ const PHONE_SHARE: f64 = 0.78;
 /// figure's kind and the stage's width, so that nothing moves while a run plays.
 pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
     // A figure that shows a history mustn't be squeezed so that the cards beside it can be enlarged.
-    let history = |least: f64| crate::numbers::within(stage_width * 0.54, least, 500.0);
+    let history = |least: f64| (stage_width * 0.54).clamp(least, 500.0);
     let chart = |height: f64| if stage_width < PHONE_MAX { height * PHONE_SHARE } else { height };
     match figure {
         Figure::Note(note) => {
@@ -51,7 +51,7 @@ pub fn extent(figure: &Figure, stage_width: f64) -> Extent {
             Extent::default()
         }
         Figure::HashRing(_) => {
-            let least = crate::numbers::within(stage_width * 0.33, 224.0, 360.0);
+            let least = (stage_width * 0.33).clamp(224.0, 360.0);
             Extent::new((least, least), (460.0, 460.0))
         }
         Figure::FingerTable(_) => hash_ring::finger_table::extent(stage_width),

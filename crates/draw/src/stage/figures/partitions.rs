@@ -1,6 +1,5 @@
 //! Partitions as a part of the history: each is a line between lanes, for as long as it lasted.
 
-use crate::numbers::within;
 use crate::stage::cuts::between_lanes::Bands;
 use crate::stage::cuts::position::CutLine;
 use crate::stage::layout::Layout;
@@ -116,6 +115,6 @@ impl Partition {
     /// Like [`Partition::crossing`], as a point on the line that is drawn.
     pub fn stops(&self, lanes: &Lifelines, message: &MessageRecord, route: &Route) -> Option<Point> {
         let at = route.at(self.crossing(message, route)?);
-        Some(lanes.point(within(lanes.along(at), self.span.0, self.span.1), lanes.across(at)))
+        Some(lanes.point(lanes.along(at).max(self.span.0).min(self.span.1), lanes.across(at)))
     }
 }

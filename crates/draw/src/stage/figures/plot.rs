@@ -1,6 +1,6 @@
 //! A plot: large curves and thresholds, each labelled in place.
 
-use crate::numbers::{number, within};
+use crate::numbers::number;
 use crate::stage::primitives::geometry::{Point, Rect, path};
 use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
@@ -30,7 +30,7 @@ struct Frame {
 impl Frame {
     fn place(&self, (x, y): (f64, f64)) -> Point {
         let share =
-            |value: f64, (low, high): (f64, f64)| within((value - low) / (high - low).max(1e-9), 0.0, 1.0);
+            |value: f64, (low, high): (f64, f64)| ((value - low) / (high - low).max(1e-9)).clamp(0.0, 1.0);
         let area = self.area;
         Point::new(area.at.x + share(x, self.x) * area.width, area.bottom() - share(y, self.y) * area.height)
     }

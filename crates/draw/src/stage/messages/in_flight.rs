@@ -1,6 +1,5 @@
 //! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
-use crate::numbers::within;
 use crate::stage::cuts::Cuts;
 use crate::stage::primitives::geometry::Point;
 use crate::stage::primitives::measures::MARK;
@@ -98,7 +97,7 @@ impl Flight {
         let arrowhead = if self.face.routine { 0.0 } else { ARROWHEAD };
         let first = share(MARK / 2.0, 0.0);
         let last = 1.0 - share(arrowhead + MARK / 2.0, 1.0 - END_SHARE);
-        self.move_to(within(self.message_dot.share, first, last));
+        self.move_to(self.message_dot.share.clamp(first, last));
     }
 
     /// Makes the message start and end at places inside the cards. It crosses the cards quickly, because a cell that
@@ -107,7 +106,7 @@ impl Flight {
         let passed = self.message_dot.share;
         let leaves = start.map_or(0.0, |_| APPROACH);
         let enters = end.map_or(1.0, |_| 1.0 - APPROACH);
-        self.move_to(within((passed - leaves) / (enters - leaves), 0.0, 1.0));
+        self.move_to(((passed - leaves) / (enters - leaves)).clamp(0.0, 1.0));
         let edge = self.message_dot.at;
         self.message_dot.at = match (start, end) {
             (Some(start), _) if passed < leaves => start.towards(edge, passed / APPROACH),

@@ -1,6 +1,6 @@
 //! Points, rectangles and lines on the stage.
 
-use crate::numbers::{px, within};
+use crate::numbers::px;
 use std::ops::{Add, Mul, Sub};
 
 /// A point or a vector.
@@ -224,7 +224,7 @@ impl Rect {
     /// Returns the distance to a point, which is 0 if the point is inside.
     pub fn distance_to(&self, point: Point) -> f64 {
         let nearest =
-            Point::new(within(point.x, self.at.x, self.right()), within(point.y, self.at.y, self.bottom()));
+            Point::new(point.x.max(self.at.x).min(self.right()), point.y.max(self.at.y).min(self.bottom()));
         point.distance(nearest)
     }
 

@@ -5,7 +5,7 @@ pub mod progress;
 use super::layout::Layout;
 use super::primitives::geometry::{Point, Rect, crossing, path};
 use super::primitives::measures::HAIR;
-use crate::numbers::{px, within};
+use crate::numbers::px;
 use netsplit_sim::{Axis, CardId};
 
 /// The number of pieces in which a curve is checked and measured.
@@ -60,7 +60,7 @@ impl Route {
 
     /// Returns the ends of the line from a card to a bus at height `y`.
     pub fn stub(card: Rect, y: f64) -> [Point; 2] {
-        [within(y, card.at.y, card.bottom()), y].map(|y| Point::new(card.middle().x, y))
+        [y.max(card.at.y).min(card.bottom()), y].map(|y| Point::new(card.middle().x, y))
     }
 
     /// Returns whether the route passes no card but those at its ends.

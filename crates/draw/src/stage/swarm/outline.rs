@@ -1,7 +1,7 @@
 //! The outlines of a swarm's nodes and messages, shared by the canvas and by figures.
 
 use super::marks::{Dot, SwarmNodeLook};
-use crate::numbers::{px, within};
+use crate::numbers::px;
 use crate::stage::primitives::geometry::Point;
 use netsplit_sim::{GlyphShape, Health, MessageRole};
 
@@ -33,12 +33,12 @@ impl Pen for String {
 
 /// Returns the stroke width of a node's outline.
 pub fn stroke(radius: f64) -> f64 {
-    within(radius * 0.3, 0.8, 2.2)
+    (radius * 0.3).clamp(0.8, 2.2)
 }
 
 /// Returns the size of a message, given the radius of the nodes.
 pub fn dot(radius: f64) -> f64 {
-    within(radius * 0.55, 1.3, 5.0)
+    (radius * 0.55).clamp(1.3, 5.0)
 }
 
 /// Returns whether a node is filled with its strong colour.

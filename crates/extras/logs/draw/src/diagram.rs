@@ -8,7 +8,7 @@ use netsplit_draw::diagram::lanes::{Tint, tint};
 use netsplit_draw::diagram::layers::{self, Layers};
 use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
 use netsplit_draw::markup::{Element, Markup};
-use netsplit_draw::numbers::{px, within};
+use netsplit_draw::numbers::px;
 use netsplit_logs::{Axis, Cone, NodeState, Run};
 use netsplit_sim::{Micros, NodeId, SortedSet, format_decimal};
 use netsplit_text::marked;
@@ -78,7 +78,7 @@ impl Stretch {
     pub fn zoomed(self, factor: f64, fixed: f64, run: &Run) -> Self {
         let length = self.until - self.from;
         let whole = Stretch::whole(run);
-        let share = within(length / factor, 100.0, 2.0 * (whole.until - whole.from)) / length;
+        let share = (length / factor).max(100.0).min(2.0 * (whole.until - whole.from)) / length;
         Stretch { from: fixed - (fixed - self.from) * share, until: fixed + (self.until - fixed) * share }
     }
 }
@@ -95,12 +95,12 @@ impl Geometry {
     /// Lays out a diagram of about the given size, making it taller if the lanes need more room.
     pub fn new(run: &Run, stretch: Stretch, hidden: &[u16], (width, height): (f64, f64)) -> Self {
         let shown = run.lanes.len().saturating_sub(hidden.len()).max(1) as f64;
-        let gap = within((height - TOP - BOTTOM) / shown, GAP.0, GAP.1);
+        let gap = ((height - TOP - BOTTOM) / shown).clamp(GAP.0, GAP.1);
         let hidden: SortedSet<u16> = hidden.iter().copied().collect();
         let lanes = Lanes::new(run.lanes.len(), &hidden, TOP + gap * shown + BOTTOM);
         let gutter = gutter(&run.lanes, &[]);
         let width = (width - gutter).max(3.0 * MARGIN);
-        let scale = within((width - 2.0 * MARGIN) / (stretch.until - stretch.from), ZOOM.0, ZOOM.1);
+        let scale = ((width - 2.0 * MARGIN) / (stretch.until - stretch.from)).clamp(ZOOM.0, ZOOM.1);
         Geometry { window: Window { left: stretch.from - MARGIN / scale, scale, width }, lanes, gutter }
     }
 

@@ -3,7 +3,6 @@
 use super::diagram::Diagram;
 use super::marks::LETTER;
 use netsplit_draw::markup::{Element, Markup};
-use netsplit_draw::numbers::within;
 use netsplit_logs::{FaultInterval, shortened};
 
 /// The space that a label leaves for the dot at each end of its bar, in px.
@@ -15,7 +14,7 @@ pub fn bars(diagram: &Diagram) -> Markup {
     let Diagram { run, geometry, .. } = diagram;
     let Some(y) = run.outside_lane.and_then(|lane| geometry.y(lane)) else { return Markup::default() };
     let rows = f64::from(run.faults.iter().map(|fault| fault.row + 1).max().unwrap_or(1));
-    let height = within((geometry.lanes.gap - 2.0) / rows, 2.0, 20.0);
+    let height = ((geometry.lanes.gap - 2.0) / rows).clamp(2.0, 20.0);
     let end = run.extent().1;
     let placed = |fault: &FaultInterval| {
         let left = geometry.x(fault.from).max(-2.0);

@@ -6,7 +6,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::diagram::causal::Emphasis;
 use netsplit_draw::diagram::piece::light_class;
 use netsplit_draw::markup::{Element, Markup};
-use netsplit_draw::numbers::{px, within};
+use netsplit_draw::numbers::px;
 use netsplit_draw::stage::primitives::geometry::{Point, path};
 use netsplit_logs::{Arrow, Outcome, Span, shortened};
 use netsplit_sim::SortedMap;
@@ -159,7 +159,7 @@ fn placed_bars<'a>(diagram: &'a Diagram) -> impl Iterator<Item = (&'a Span, [f64
     visible.filter_map(move |span| {
         let event = run.event(span.event);
         let rows = f64::from(rows[usize::from(event.lane)]);
-        let height = within((geometry.lanes.gap - 6.0) / rows, 2.0, 20.0);
+        let height = ((geometry.lanes.gap - 6.0) / rows).clamp(2.0, 20.0);
         let top = geometry.y(event.lane)? + (f64::from(span.row) - rows / 2.0) * height;
         let left = geometry.x(event.at).max(-4.0);
         let right = geometry.x(span.until).min(geometry.window.width + 4.0);

@@ -1,7 +1,7 @@
 //! The timestamps beside the events, and remarks on what they show about the latest event.
 
 use super::plan::{LABEL_HEIGHT, Placed, Plan};
-use crate::numbers::{number, within};
+use crate::numbers::number;
 use crate::stage::card::clock_cells;
 use crate::stage::content::look::Highlights;
 use crate::stage::layout::Layout;
@@ -55,7 +55,7 @@ fn label_area(plan: &Plan, placed: &Placed, layout: &Layout) -> Rect {
     let offset = f64::midpoint(near, reach) * if is_after { 1.0 } else { -1.0 };
     let half = width / 2.0;
     let along = if plan.is_crowded() {
-        within(placed.along, plan.lanes.span.0 + half, plan.lanes.span.1 - half)
+        placed.along.max(plan.lanes.span.0 + half).min(plan.lanes.span.1 - half)
     } else {
         placed.along
     };
@@ -93,11 +93,8 @@ pub fn clocks(out: &mut Shapes, plan: &Plan, layout: &Layout) -> Vec<Rect> {
     let skipped = if is_cramped(plan) { plan.events.len().saturating_sub(CRAMPED_LABELS) } else { 0 };
     for placed in plan.events.iter().skip(skipped).filter(|placed| !plan.is_crowded() || is_last(placed)) {
         // A label fades as it nears the cards.
-        let opacity = within(
-            (placed.along - plan.length(placed.event) / 2.0 - plan.lanes.span.0 + 8.0) / 14.0,
-            0.0,
-            1.0,
-        );
+        let opacity = ((placed.along - plan.length(placed.event) / 2.0 - plan.lanes.span.0 + 8.0) / 14.0)
+            .clamp(0.0, 1.0);
         if opacity <= 0.0
             || placed.event.kind == EventKind::Start
             || plan.display == LogicalClockDisplay::Hidden

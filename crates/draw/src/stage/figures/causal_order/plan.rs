@@ -3,7 +3,6 @@
 //! Events keep their order but not their distances in time. Each goes as early as it can without crowding the
 //! events before it, so labels never collide. Only the past is used, so a diagram depends on its instant alone.
 
-use crate::numbers::within;
 use crate::stage::cuts::Cuts;
 use crate::stage::layout::Layout;
 use crate::stage::layout::lifelines::Lifelines;
@@ -197,11 +196,11 @@ impl<'a> Plan<'a> {
         let ahead = if self.is_tight { 0.0 } else { length.max(self.steps().1) };
         let duration = (self.moment.world.network_config().delay_max as f64 / 2.0).max(1.0);
         let left = |placed: &Placed| {
-            1.0 - within((self.moment.time_us - placed.event.at as f64) / duration, 0.0, 1.0)
+            1.0 - ((self.moment.time_us - placed.event.at as f64) / duration).clamp(0.0, 1.0)
         };
         let lag: f64 =
             self.events.windows(2).map(|pair| (pair[1].along - pair[0].along) * left(&pair[1])).sum();
-        (last.along - within(lag, 0.0, ahead) + ahead + length / 2.0 + 8.0 - self.lanes.span.1).max(0.0)
+        (last.along - lag.clamp(0.0, ahead) + ahead + length / 2.0 + 8.0 - self.lanes.span.1).max(0.0)
     }
 
     /// Returns the room that an event takes along its lane.
@@ -293,7 +292,7 @@ impl<'a> Plan<'a> {
                 self.clear_end(Some(message.sent_by), message.name.to, ends).unwrap_or(usual)
             }
         };
-        let hidden = within((self.lanes.span.0 - start) / (end - start).max(1.0), 0.0, 1.0);
+        let hidden = ((self.lanes.span.0 - start) / (end - start).max(1.0)).clamp(0.0, 1.0);
         let start = self.lanes.point(start, from);
         let end_point = self.lanes.point(end, to);
         (end > self.lanes.span.0).then(|| Route::Straight(start.towards(end_point, hidden), end_point))

@@ -3,7 +3,6 @@
 //! A step is a message, a band of messages of one kind, or something that a node did. Only the past is used, so
 //! a diagram depends on its instant alone.
 
-use crate::numbers::within;
 use crate::stage::layout::Layout;
 use crate::stage::layout::lifelines::Lifelines;
 use crate::stage::route::Route;
@@ -214,7 +213,7 @@ impl<'a> Steps<'a> {
     fn place(&mut self) {
         let room = self.lanes.span.1 - self.lanes.span.0 - if self.has_bands() { 6.0 } else { 30.0 };
         let (message, remark) = match (self.has_bands(), self.lanes.is_tall) {
-            (true, _) => (room / within(libm::floor(room / BAND_MIN), 1.0, 5.0), 16.0),
+            (true, _) => (room / libm::floor(room / BAND_MIN).clamp(1.0, 5.0), 16.0),
             (false, true) => (MESSAGE_DOWN, REMARK_DOWN),
             (false, false) => (MESSAGE_ACROSS, REMARK_ACROSS),
         };
@@ -222,7 +221,7 @@ impl<'a> Steps<'a> {
         // The move for a new message is over before the message is halfway.
         let duration = (self.moment.world.network_config().delay_min as f64 / 2.0).max(1.0);
         let lag = self.all.last().filter(|last| !last.messages().is_empty()).map_or(0.0, |last| {
-            message * within(1.0 - (self.moment.time_us - last.at as f64) / duration, 0.0, 1.0)
+            message * (1.0 - (self.moment.time_us - last.at as f64) / duration).clamp(0.0, 1.0)
         });
         let excess = (self.all.iter().map(length).sum::<f64>() - lag - room).max(0.0);
         let mut along = self.lanes.span.0 - excess + if self.has_bands() { 0.0 } else { 12.0 };
@@ -288,7 +287,7 @@ impl<'a> Steps<'a> {
         // The arrows to an inbox leave room for its tally.
         let end = if self.inbox(message).is_some() { end - ((end - start) * 0.3).min(26.0) } else { end };
         let at = |along: f64| {
-            let along = within(along, self.lanes.span.0, self.lanes.span.1);
+            let along = along.max(self.lanes.span.0).min(self.lanes.span.1);
             self.lanes.point(along, from + (to - from) * (along - start) / (end - start))
         };
         (end > self.lanes.span.0 + 4.0).then(|| Route::Straight(at(start), at(end)))

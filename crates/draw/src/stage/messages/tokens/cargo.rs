@@ -4,7 +4,6 @@ use super::labels::{Label, Position};
 use super::room::Placer;
 use super::words::{MUTED, TONED};
 use super::{COMPARED_MAX, Wanted};
-use crate::numbers::within;
 use crate::stage::card::{CELL_HEIGHT, cell, cell_width, clock_cells, clock_width};
 use crate::stage::primitives::geometry::Rect;
 use crate::stage::primitives::shape::{Shapes, tone_class};
@@ -116,7 +115,7 @@ impl<'a> Placer<'a> {
             return Some(exact.pushed_into(&self.stage, 0.0));
         }
         let depth = -Rect::around(wanted.flight.message_dot.at, 0.0, 0.0).gap_to_any(self.solids);
-        let pull = within(depth / CELL_HEIGHT, 0.0, 1.0);
+        let pull = (depth / CELL_HEIGHT).clamp(0.0, 1.0);
         let free = self.on_route(wanted, (exact.width, exact.height)).map_or(exact, |free| free.place);
         let place = free.towards(&exact, pull).pushed_into(&self.stage, 0.0);
         (place.gap_to_any(&self.texts) > 0.0).then_some(place)

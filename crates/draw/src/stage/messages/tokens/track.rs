@@ -1,6 +1,5 @@
 //! The track of a label: where it can be while it follows its message, without covering anything.
 
-use crate::numbers::within;
 use crate::stage::primitives::geometry::{Point, Rect, cheapest};
 use crate::stage::route::Route;
 
@@ -45,7 +44,7 @@ impl Track {
 
     /// Returns, for each free stretch, the place in it that is nearest to a fraction of the route.
     pub fn places_near(&self, share: f64) -> impl Iterator<Item = Rect> {
-        self.free.iter().map(move |(from, to)| self.at(within(share, *from, *to)))
+        self.free.iter().map(move |(from, to)| self.at(share.max(*from).min(*to)))
     }
 
     /// Closes the stretches on which the label would overlap an obstacle.
