@@ -91,10 +91,8 @@ pub fn head(word: &str) -> &str {
     forms(word).next().unwrap_or(word)
 }
 
-/// Returns whether a character is a Latin letter, a digit or `_`. Using the full Unicode tables would add 12
-/// KB.
 fn part_of_word(letter: char) -> bool {
-    letter.is_ascii_alphanumeric() || letter == '_' || ('\u{c0}'..='\u{24f}').contains(&letter)
+    letter.is_alphanumeric() || letter == '_'
 }
 
 /// Returns whether `text` contains `part`, ignoring ASCII case.

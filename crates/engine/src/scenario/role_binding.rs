@@ -137,9 +137,8 @@ fn run(world: &mut dyn Sim, at: Micros) {
     while world.run(When::after_all_events_at(at), None) == RunOutcome::Violated {}
 }
 
-/// Only ASCII separates words, because the tables behind `char::is_alphanumeric` would be in every download.
 fn is_separator(c: char) -> bool {
-    c.is_ascii() && !c.is_ascii_alphanumeric()
+    !c.is_alphanumeric()
 }
 
 /// Replaces each word of `text` for which `by` returns a replacement.
