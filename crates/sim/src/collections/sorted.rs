@@ -5,7 +5,6 @@
 
 use serde::{Serialize, Serializer};
 use std::borrow::Borrow;
-use std::collections::BinaryHeap;
 
 /// A map backed by a vector sorted by key. Inserting keys in ascending order only appends to the vector; any
 /// other insertion shifts the later entries.
@@ -150,9 +149,9 @@ impl<K: Serialize, V: Serialize> Serialize for SortedMap<K, V> {
 
 /// Returns the indices that sort `keys` in ascending order. The sort is stable.
 pub fn sorted_indices(keys: impl IntoIterator<Item = u64>) -> Vec<usize> {
-    // Every visitor downloads this, and heapsort takes a tenth of the code of `sort_unstable`.
-    let keyed: BinaryHeap<(u64, usize)> = keys.into_iter().zip(0..).collect();
-    keyed.into_sorted_vec().into_iter().map(|(_, place)| place).collect()
+    let mut keyed: Vec<(u64, usize)> = keys.into_iter().zip(0..).collect();
+    keyed.sort_unstable();
+    keyed.into_iter().map(|(_, place)| place).collect()
 }
 
 /// Maps a float to an integer with the same ordering. `value` must not be NaN.
