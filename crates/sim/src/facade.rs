@@ -99,12 +99,6 @@ impl dyn Sim {
         self.status_from(&mut Outlook::default(), true)
     }
 
-    /// Like `status`, but runs copies of the world only for what `outlook` lacks, and adds that to it. The
-    /// outlook can be from an earlier instant with the same [premises](Sim::premises).
-    pub fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
-        self.own_status().or_else(|| Some(crate::live::status(self.service()?, outlook, wants_remedy)))
-    }
-
     /// Like `status`, but skips the search for a remedy, which takes a forecast for each fault.
     pub fn status_without_remedy(&self) -> Option<Status> {
         self.status_from(&mut Outlook::default(), false)
@@ -283,6 +277,11 @@ pub trait Sim: Any {
     fn service(&self) -> Option<&dyn System>;
     /// Returns what an [`Outlook`] starts from, if the status needs one.
     fn premises(&self) -> Option<(Condition, Vec<Need>)>;
+    /// Returns the status, and runs copies of the world only for what `outlook` lacks, which it adds to that. The
+    /// outlook can be from an earlier instant with the same [premises](Sim::premises).
+    fn status_from(&self, outlook: &mut Outlook, wants_remedy: bool) -> Option<Status> {
+        self.own_status().or_else(|| Some(crate::live::status(self.service()?, outlook, wants_remedy)))
+    }
     /// See [`Live::work`](crate::Live::work).
     fn work(&self) -> Option<Work>;
     /// See [`Live::endings`](crate::Live::endings).

@@ -61,7 +61,7 @@ pub fn service_status_without_remedy(world: &dyn Sim) -> Status {
     service_status_from(world, &mut Outlook::default(), false)
 }
 
-/// See `status_from` of [`Sim`].
+/// See [`Sim::status_from`].
 pub fn service_status_from(world: &dyn Sim, outlook: &mut Outlook, wants_remedy: bool) -> Status {
     let own = stuck_status(world).or_else(|| world.status_from(outlook, wants_remedy));
     own.unwrap_or_else(|| general::status(world))

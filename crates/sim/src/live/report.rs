@@ -35,7 +35,7 @@ impl Outlook {
     }
 }
 
-/// See `status_from` of [`Sim`](crate::Sim).
+/// See [`Sim::status_from`](crate::Sim::status_from).
 pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
     let observation = outlook.observation.get_or_insert_with(|| {
         let observation = observe(world);
