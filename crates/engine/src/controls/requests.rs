@@ -93,7 +93,7 @@ fn own_item(player: &Player) -> Option<String> {
     let world = player.world();
     let given =
         world.given_items().first().copied().or_else(|| Some(world.given_writes().first()?.key.as_str()));
-    let script = player.moment_without_status().script;
+    let script = player.moment().script;
     let inputs = player.current_branch().inputs.iter().rev();
     let mut typed = inputs.filter(|timed| Origin::of(timed, script) == Origin::Reader);
     given.or_else(|| typed.find_map(|timed| timed.input.command()?.1.arg(KEY.name))).map(str::to_owned)

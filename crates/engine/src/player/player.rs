@@ -13,8 +13,7 @@ use crate::moment::{Moment, NodeNames, Subject};
 use crate::scenario::site_delays::SiteDelay;
 use crate::scenario::{EVENTS_MAX, Scenario, ScenarioError, is_stale};
 use netsplit_sim::{
-    Frame, Input, Micros, Picture, ServiceState, SettingError, Sim, Status, StoryRecord, TimedInput, Trace,
-    When,
+    Frame, Input, Micros, Picture, SettingError, Sim, Status, StoryRecord, TimedInput, Trace, When,
 };
 use std::rc::Rc;
 
@@ -161,14 +160,6 @@ impl Player {
 
     /// Returns the instant at the playhead, for the stage to draw.
     pub fn moment(&self) -> Moment<'_> {
-        // The stage shows what works now, even after a violation.
-        let status = || self.status_report().map_or_else(|| self.status(), |report| report.service.clone());
-        Moment { status: Box::new(status), ..self.moment_without_status() }
-    }
-
-    /// Like [`Player::moment`], with a blank status. Only the sides' headings and the casualties need the status, so a
-    /// page can draw the rest before it has loaded the code for forecasts.
-    pub fn moment_without_status(&self) -> Moment<'_> {
         let timeline = &self.timeline;
         let branch = timeline.current_branch();
         let is_playing = self.pace.is_playing();
@@ -188,7 +179,10 @@ impl Player {
             picture: Box::new(|| self.filtered(timeline.playhead.picture())),
             earlier_picture: Box::new(|then| self.filtered(timeline.playhead.earlier_picture(branch, then))),
             on_stage: Box::new(|| nodes_on_stage(timeline)),
-            status: Box::new(|| Rc::new(Status::new(ServiceState::Unknown, "", ""))),
+            // The stage shows what works now, even after a violation.
+            status: Box::new(|| {
+                self.status_report().map_or_else(|| self.status(), |report| report.service.clone())
+            }),
             is_understood: Box::new(|text| self.narrator.wording().is_none_or(|it| it.covers(text))),
         }
     }

@@ -34,7 +34,7 @@ fn size(staging: &Staging) -> (f64, f64) {
 /// Arranges the picture. `step` says what the step on the stage hides.
 fn layout(staging: &Staging, step: &Highlights, player: &Player) -> Layout {
     let light = Highlights { canvas: highlights(staging).canvas, ..step.clone() };
-    let moment = player.moment_without_status();
+    let moment = player.moment();
     let picture = with_sites(with_clocks(staged(&moment), &moment, &light), &moment);
     let viewport = Viewport { size: size(staging), insets: INSETS, big: false };
     LayoutRequest::of(&moment, &picture, viewport, &light).arrange()

@@ -61,7 +61,7 @@ fn use_picture(props: &StageProps, sites: Option<Sites>) -> Rc<Picture> {
     let wanted = (props.player.clone(), props.light.clone(), sites.is_some());
     let picture = use_memo(wanted, |(player, light, _)| {
         let player = player.get();
-        let moment = player.moment_without_status();
+        let moment = player.moment();
         let picture = with_clocks(staged(&moment), &moment, light);
         if let Some(sites) = sites { (sites.arrange)(picture, &moment) } else { picture }
     });
@@ -84,12 +84,7 @@ fn use_steady_height(size: (f64, f64)) -> f64 {
 /// Returns the layout to draw, which follows changes smoothly and includes the nodes that have been dragged.
 #[hook]
 fn use_layout(picture: &Picture, props: &StageProps, offsets: &Rc<RefCell<NodeDragOffsets>>) -> Rc<Layout> {
-    let request = LayoutRequest::of(
-        &props.player.get().moment_without_status(),
-        picture,
-        props.viewport(),
-        &props.light,
-    );
+    let request = LayoutRequest::of(&props.player.get().moment(), picture, props.viewport(), &props.light);
     let request = if props.is_presenting { request.for_presenter() } else { request };
     let height = use_steady_height(props.size);
     let is_example_on_phone = props.light.canvas.is_some() && props.light.canvas_at(props.size.0).is_none();
