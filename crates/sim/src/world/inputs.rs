@@ -96,8 +96,11 @@ impl Engine {
             }
             self.input_times.note(input, self.now);
             self.faulty |= self.is_fault(input);
-        } else if let Some(record) = trace.and_then(|trace| trace.inputs.get_mut(index)) {
+        } else if let Some(record) = trace.as_mut().and_then(|trace| trace.inputs.get_mut(index)) {
             record.applied = false;
+        }
+        if self.protocol.link_kind() == LinkKind::Fifo {
+            self.reschedule_fifo_channels(&mut trace);
         }
         Ok(())
     }

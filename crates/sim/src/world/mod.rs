@@ -22,7 +22,7 @@ use super::display::view::ProtocolView;
 use super::facade::RunOutcome;
 use super::ids::When;
 use super::input::{Input, InputError};
-use super::network::{LinkKind, Network, NetworkConfig};
+use super::network::{Network, NetworkConfig};
 use super::protocol::NodeState;
 use super::trace::Trace;
 pub(crate) use engine::NodeRoleAndPosition;
@@ -113,14 +113,8 @@ impl<P: ProtocolView> World<P> {
     ///
     /// # Errors
     /// Fails if the input can't be parsed or is invalid for this run. The world is then left unchanged.
-    pub fn apply_input(&mut self, input: &Input, mut trace: Option<&mut Trace>) -> Result<(), InputError> {
-        // Asking `P` rather than the engine keeps this code out of the download of labs that don't need it.
-        if P::link_kind(self.config()) != LinkKind::Fifo {
-            return self.engine_mut().apply_input(input, trace);
-        }
-        self.engine_mut().apply_input(input, trace.as_deref_mut())?;
-        self.engine_mut().reschedule_fifo_channels(&mut trace);
-        Ok(())
+    pub fn apply_input(&mut self, input: &Input, trace: Option<&mut Trace>) -> Result<(), InputError> {
+        self.engine_mut().apply_input(input, trace)
     }
 
     /// A hash of the whole state; see [`super::Sim::digest`].
