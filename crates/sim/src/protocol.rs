@@ -8,7 +8,7 @@
 //! [`ProtocolView`](super::ProtocolView).
 
 use super::byzantine::ByzantineFault;
-use super::display::pseudocode::{self, ExecutedLine};
+use super::display::pseudocode::ExecutedLine;
 use super::display::story::StoryLine;
 use super::display::value::{StagePosition, Value};
 use super::display::view::Message;
@@ -292,10 +292,10 @@ impl<P: Protocol> Context<'_, P> {
         self.out.outbox.executed.is_some()
     }
 
-    /// Records a line of pseudocode and takes its values; see `ran!`.
-    pub fn report_line(&mut self, id: &'static str, values: &mut [Value]) {
+    /// Records a line of pseudocode; see `ran!`.
+    pub fn report_line(&mut self, id: &'static str, values: Vec<Value>) {
         if let Some(lines) = &mut self.out.outbox.executed {
-            pseudocode::record(lines, id, values);
+            lines.push(ExecutedLine { id, values });
         }
     }
 

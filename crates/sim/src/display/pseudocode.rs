@@ -30,23 +30,16 @@ pub struct Execution {
 #[macro_export]
 macro_rules! ran {
     ($cx:expr, $id:expr) => {
-        $cx.report_line($id, &mut [])
+        $cx.report_line($id, ::std::vec::Vec::new())
     };
     ($cx:expr, $id:expr, $($value:expr),+ $(,)?) => {
         if $cx.is_pseudocode_recorded() {
-            // `report_line` takes the values, and code to drop the rest at every call would add to each lab's download.
-            let mut values = ::std::mem::ManuallyDrop::new([$($crate::Value::from($value)),+]);
-            $cx.report_line($id, &mut *values);
+            let values = ::std::vec![$($crate::Value::from($value)),+];
+            $cx.report_line($id, values);
         }
     };
     ($cx:expr, $id:expr $(, $value:expr)* => $($sentence:tt)+) => {{
         $crate::ran!($cx, $id $(, $value)*);
         $crate::narrate!($cx, $($sentence)+);
     }};
-}
-
-#[cold]
-pub(crate) fn record(lines: &mut Vec<ExecutedLine>, id: &'static str, values: &mut [Value]) {
-    let values = values.iter_mut().map(|value| std::mem::replace(value, Value::None)).collect();
-    lines.push(ExecutedLine { id, values });
 }
