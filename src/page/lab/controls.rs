@@ -28,8 +28,7 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{
-    ComparisonTarget, DescribeOutcome, Dialog, ExplainAction, Msg, Notice, Permissions, Playback,
-    PlayerHandle, Tool, explain_action,
+    ComparisonTarget, DescribeOutcome, Dialog, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;
@@ -68,7 +67,6 @@ pub struct Controls {
     pub highlight_comparison: fn(&Playback, &mut Highlights),
     pub describe_outcome: DescribeOutcome,
     pub url_fragment: fn(&Playback) -> String,
-    pub explain_action: ExplainAction,
     pub compare: fn(&mut LabPage, &ComparisonTarget),
 }
 
@@ -80,7 +78,6 @@ pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls
         highlight_comparison,
         describe_outcome,
         url_fragment: Playback::url_fragment,
-        explain_action,
         compare: LabPage::compare,
     }
 });

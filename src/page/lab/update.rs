@@ -219,7 +219,6 @@ impl LabPage {
                 if matches!(msg, Msg::Act(_) | Msg::ActAll(_) | Msg::Tool(_)) {
                     self.dialog = None;
                 }
-                self.playback.explain_action = CONTROLS.get().map(|it| it.explain_action);
                 self.playback.handle_msg(Side::Left, msg);
                 // The lesson card already tells the reader about the new branch.
                 if self.active_lesson.is_some()

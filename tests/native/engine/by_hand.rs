@@ -4,7 +4,7 @@ use netsplit_catalogue::{labs, link, resolve};
 use netsplit_draw::export::{self, FigureContent, FigureOptions};
 use netsplit_engine::controls::requests::{command_input, fresh_arguments};
 use netsplit_engine::controls::rounds::Round;
-use netsplit_engine::controls::{Msg, Playback, explain_action, next_by_hand, primary_protocol_command};
+use netsplit_engine::controls::{Msg, Playback, next_by_hand, primary_protocol_command};
 use netsplit_engine::player::queries::{self, TimeAxis};
 use netsplit_engine::player::{Player, Setup, Side, StepSize};
 use netsplit_kit::script::run_command;
@@ -24,7 +24,6 @@ fn open_link(text: &str) -> Player {
 fn by_hand(id: &str, settings: &[(&str, i64)]) -> Playback {
     let settings = settings.iter().map(|(key, value)| ((*key).to_owned(), *value)).collect();
     let mut playback = Playback::from_player(Player::new(Setup::new(lab(id), settings, 1)).unwrap());
-    playback.explain_action = Some(explain_action);
     playback.handle_msg(Side::Left, Msg::ByHand(true));
     playback
 }

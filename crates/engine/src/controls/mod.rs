@@ -42,7 +42,6 @@ pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
 pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tab, Tool, primary_protocol_command};
-pub use no_effect::{ExplainAction, explain_action};
 pub use notice::{Notice, caption_of_run, current_challenge};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
@@ -142,8 +141,6 @@ pub struct Playback {
     announcer: Announcer,
     /// The page supplies this once it has loaded the code that follows the reader's request.
     pub describe_outcome: Option<DescribeOutcome>,
-    /// Likewise supplied by the page, so that these sentences stay out of the first download.
-    pub explain_action: Option<ExplainAction>,
     /// Whether the run is catching up after an edit. If so, any violation still needs to be shown.
     is_replaying_edit: bool,
     opened_at: When,
@@ -166,7 +163,6 @@ impl Playback {
             throttled: players.clone(),
             announcer: Announcer::new(players.len()),
             describe_outcome: None,
-            explain_action: None,
             current_players: players,
             throttled_at: first.current_instant().at,
             throttled_age: 0.0,

@@ -1,5 +1,6 @@
 //! What each of the reader's messages does to the playback.
 
+use super::no_effect::explain_action;
 use super::{Msg, Notice, Playback, Selection, Tool, by_hand, notice, sites};
 use crate::player::{Player, Side, StopReason};
 use crate::scenario::Scenario;
@@ -164,8 +165,9 @@ impl Playback {
         if let Some(action) = sites::describe_action(inputs, self.current_player(side)) {
             self.for_each_player(|player| player.timeline.history.rename_last_action(&action));
         }
-        if let ([input], Some(explain), None) = (inputs, self.explain_action, &self.notice) {
-            let why = explain(&self.current_player(side).get(), input);
+        // A pair says for itself what an action has done on each side.
+        if let ([input], [run], None) = (inputs, &self.current_players[..], &self.notice) {
+            let why = explain_action(&run.get(), input);
             self.notice = why.map(Notice::Explanation);
         }
         if self.resumes_on_action || by_hand::is_request_stranded(self, inputs) {

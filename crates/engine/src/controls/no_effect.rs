@@ -6,8 +6,6 @@ use crate::player::Player;
 use netsplit_sim::{CommandIssuer, Health, Input, MessageId, NodeId};
 use netsplit_text::t;
 
-pub type ExplainAction = fn(&Player, &Input) -> Option<String>;
-
 /// Explains the `input` that the reader has just given, unless it has worked.
 pub fn explain_action(player: &Player, input: &Input) -> Option<String> {
     let place = player.timeline.applied_inputs().iter().rposition(|timed| timed.input == *input)?;

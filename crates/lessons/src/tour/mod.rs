@@ -225,6 +225,8 @@ impl Tour {
         while performance.beats.front().is_some_and(|beat| beat.at == now) {
             if let Some(beat) = performance.beats.pop_front().filter(|beat| !beat.inputs.is_empty()) {
                 playback.handle_msg(Side::Left, Msg::ActAll(beat.inputs));
+                // The invitation says what its actions do.
+                playback.notice.take_if(|notice| matches!(notice, Notice::Explanation(_)));
                 performance.done = actions(&playback.player(), usize::MAX).len();
                 is_held_up = true;
             }
