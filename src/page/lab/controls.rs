@@ -4,7 +4,7 @@
 use super::banner::notice_banner_view;
 use super::clock_key::{clock_key_view, highlight_comparison};
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
-use super::sentence::{Sentence, describe_outcome, highlight_sentence};
+use super::sentence::{Sentence, highlight_sentence};
 use super::status::run_status_view;
 use super::{Event, LabPage, goal};
 use crate::page::plugins;
@@ -29,6 +29,7 @@ use netsplit_catalogue::route;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{
     ComparisonTarget, DescribeOutcome, Dialog, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
+    describe_outcome,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;

@@ -5,7 +5,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::primitives::shape::{Style, card_tone, hue, tone_class};
 use netsplit_engine::controls::{Msg, PlayerHandle, Question};
-use netsplit_engine::player::{Fate, OwnAction, Player, queries};
+use netsplit_engine::player::{OwnAction, Player, queries};
 use netsplit_sim::{Card, Health, MS, NodeFrame, SentencePart, StoryRecord, Tone, format_decimal};
 use netsplit_text::{marked, t};
 use yew::prelude::*;
@@ -39,13 +39,6 @@ pub fn highlight_sentence(player: &Player, light: &mut Highlights) {
         light.requester = own.requester;
         light.own_messages = own.messages;
     }
-}
-
-/// Returns the outcome of the reader's request for screen readers. A violation is more important, and is left to the
-/// usual announcements.
-pub fn describe_outcome(player: &Player) -> Option<String> {
-    let ended = player.own_action().filter(|own| own.fate != Fate::UnderWay)?;
-    (player.world().violation_count() == 0).then(|| ended.text(player.node_titles()))
 }
 
 #[component]

@@ -46,7 +46,9 @@ pub use notice::{Notice, caption_of_run, current_challenge};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
 pub use runs::{RunController, delays_for_new_run, settings_for_new_run};
-pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
+pub use screen_reader::{
+    describe_current_moment, describe_events_since, describe_outcome, describe_pruned_history,
+};
 
 use crate::lab::{Lab, SearchMethod};
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries, stop_if_overdue};

@@ -1,7 +1,7 @@
 //! The wording of screen reader announcements during a run.
 
 use super::notice::describe_violation;
-use crate::player::{Player, queries};
+use crate::player::{Fate, Player, queries};
 use netsplit_sim::When;
 use netsplit_text::{clock, shown, t};
 
@@ -23,6 +23,13 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
         let milestone = new().rfind(|line| line.line.milestone.is_some())?;
         Some(and_more(milestone.line.plain_text(names), new().count() - 1))
     })
+}
+
+/// Returns the outcome of the reader's request for screen readers. A violation is more important, and is left to the
+/// usual announcements.
+pub fn describe_outcome(player: &Player) -> Option<String> {
+    let ended = player.own_action().filter(|own| own.fate != Fate::UnderWay)?;
+    (player.world().violation_count() == 0).then(|| ended.text(player.node_titles()))
 }
 
 /// Describes the current time and the latest line of the story.
