@@ -28,8 +28,7 @@ use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{
-    ComparisonTarget, DescribeOutcome, Dialog, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
-    describe_outcome,
+    ComparisonTarget, Dialog, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
 };
 use netsplit_engine::player::{Player, Side, queries};
 use netsplit_text::t;
@@ -66,7 +65,6 @@ pub struct Controls {
     pub extend_status_logs: fn(&mut Playback) -> bool,
     pub highlight_sentence: fn(&Player, &mut Highlights),
     pub highlight_comparison: fn(&Playback, &mut Highlights),
-    pub describe_outcome: DescribeOutcome,
     pub url_fragment: fn(&Playback) -> String,
     pub compare: fn(&mut LabPage, &ComparisonTarget),
 }
@@ -77,7 +75,6 @@ pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls
         extend_status_logs: |playback| playback.extend_status_logs(platform::now),
         highlight_sentence,
         highlight_comparison,
-        describe_outcome,
         url_fragment: Playback::url_fragment,
         compare: LabPage::compare,
     }

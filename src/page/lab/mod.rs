@@ -134,6 +134,7 @@ impl Component for LabPage {
         let tool = place.initial_tool(&playback.player(), active_lesson.is_some());
         playback.tool = tool;
         playback.default_tool = tool;
+        playback.announces_outcomes = active_lesson.is_none();
         if let HostMode::Embedded(embedding) = &place {
             playback.is_outline = embedding.address.contains(OUTLINE);
             embedding.apply_to(&mut playback);

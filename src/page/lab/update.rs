@@ -95,7 +95,6 @@ impl LabPage {
     /// Advances by one animation frame and returns whether the page needs to re-render.
     fn frame(&mut self, passed: f64) -> bool {
         let lesson = self.active_lesson.is_some();
-        self.playback.describe_outcome = CONTROLS.get().filter(|_| !lesson).map(|it| it.describe_outcome);
         let around = self
             .panels
             .as_mut()

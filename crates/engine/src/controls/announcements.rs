@@ -1,14 +1,11 @@
 //! Decides when to make screen reader announcements. The wording is in `screen_reader`.
 
 use super::handle::PlayerHandle;
-use super::screen_reader::{describe_current_moment, describe_events_since};
-use crate::player::{Player, Side};
+use super::screen_reader::{describe_current_moment, describe_events_since, describe_outcome};
+use crate::player::Side;
 use netsplit_text::{capital, tr};
 
 const ANNOUNCEMENT_INTERVAL_SECONDS: f64 = 1.0;
-
-/// Returns the outcome of the reader's latest request, once it has one.
-pub type DescribeOutcome = fn(&Player) -> Option<String>;
 
 /// Prefixes a sentence with the side's name if there are two runs.
 pub fn on_side(runs: &[PlayerHandle], side: Side, sentence: String) -> String {
@@ -44,11 +41,7 @@ impl Announcer {
     }
 
     /// Announces new events, at most once a second. Returns whether the announcement changed.
-    pub fn announce_news(
-        &mut self,
-        runs: &[PlayerHandle],
-        describe_outcome: Option<DescribeOutcome>,
-    ) -> bool {
+    pub fn announce_news(&mut self, runs: &[PlayerHandle], with_outcome: bool) -> bool {
         if self.age_seconds < ANNOUNCEMENT_INTERVAL_SECONDS {
             return false;
         }
@@ -58,8 +51,8 @@ impl Announcer {
                 sentences.push(on_side(runs, side, events));
             }
         }
-        let outcome = match (runs, describe_outcome) {
-            ([run], Some(describe)) => describe(&run.get()),
+        let outcome = match runs {
+            [run] if with_outcome => describe_outcome(&run.get()),
             _ => None,
         };
         let new_outcome = outcome.clone().filter(|_| outcome != self.outcome);

@@ -34,7 +34,6 @@ pub mod splits;
 mod status_logs;
 pub mod text_editing;
 
-pub use announcements::DescribeOutcome;
 pub use by_hand::next_by_hand;
 pub use carry_over::carry_over_inputs;
 pub use clicker::Clicker;
@@ -46,9 +45,7 @@ pub use notice::{Notice, caption_of_run, current_challenge};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
 pub use runs::{RunController, delays_for_new_run, settings_for_new_run};
-pub use screen_reader::{
-    describe_current_moment, describe_events_since, describe_outcome, describe_pruned_history,
-};
+pub use screen_reader::{describe_current_moment, describe_events_since, describe_pruned_history};
 
 use crate::lab::{Lab, SearchMethod};
 use crate::player::{Cues, Player, Setup, Side, StopReason, in_slices, queries, stop_if_overdue};
@@ -141,8 +138,8 @@ pub struct Playback {
     /// The goal's status at the last check.
     goal: GoalStatus,
     announcer: Announcer,
-    /// The page supplies this once it has loaded the code that follows the reader's request.
-    pub describe_outcome: Option<DescribeOutcome>,
+    /// Whether screen readers are told what has become of the reader's request.
+    pub announces_outcomes: bool,
     /// Whether the run is catching up after an edit. If so, any violation still needs to be shown.
     is_replaying_edit: bool,
     opened_at: When,
@@ -164,7 +161,7 @@ impl Playback {
             single: SingleRun(players[0].clone()),
             throttled: players.clone(),
             announcer: Announcer::new(players.len()),
-            describe_outcome: None,
+            announces_outcomes: false,
             current_players: players,
             throttled_at: first.current_instant().at,
             throttled_age: 0.0,
@@ -351,7 +348,7 @@ impl Playback {
             return self.advance_step_replay(seconds);
         }
         if !self.is_playing() {
-            return if self.announcer.announce_news(&self.current_players, self.describe_outcome) {
+            return if self.announcer.announce_news(&self.current_players, self.announces_outcomes) {
                 AdvanceOutcome::TimePassed
             } else {
                 AdvanceOutcome::Unchanged
@@ -395,7 +392,7 @@ impl Playback {
 
         self.current_players = self.runs().player_handles();
         self.address_age += seconds;
-        self.announcer.announce_news(&self.current_players, self.describe_outcome);
+        self.announcer.announce_news(&self.current_players, self.announces_outcomes);
         self.throttled_age += seconds;
         if self.throttled_age < PANEL_REFRESH_SECONDS {
             return AdvanceOutcome::TimePassed;
@@ -453,7 +450,7 @@ impl Playback {
         self.current_players = self.runs().player_handles();
         self.update_throttled();
         self.address_age = f64::INFINITY;
-        self.announcer.announce_news(&self.current_players, self.describe_outcome);
+        self.announcer.announce_news(&self.current_players, self.announces_outcomes);
         reached
     }
 

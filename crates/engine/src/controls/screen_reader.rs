@@ -25,8 +25,7 @@ pub fn describe_events_since(player: &Player, since: usize) -> Option<String> {
     })
 }
 
-/// Returns the outcome of the reader's request for screen readers. A violation is more important, and is left to the
-/// usual announcements.
+/// Returns the outcome of the reader's request. A violation is more important, and is left to the usual announcements.
 pub fn describe_outcome(player: &Player) -> Option<String> {
     let ended = player.own_action().filter(|own| own.fate != Fate::UnderWay)?;
     (player.world().violation_count() == 0).then(|| ended.text(player.node_titles()))
