@@ -13,7 +13,7 @@ impl Playback {
     pub fn catch_up(&mut self, seconds: f64) -> AdvanceOutcome {
         self.announcer.age_seconds += seconds;
         self.for_each_player(|player| player.narrator.age_status(seconds));
-        for run in self.runs().player_handles() {
+        for run in self.runs.player_handles() {
             let Some(arrival) = run.get_mut().catch_up() else { continue };
             let fell_short = Notice::fell_short(&run.get(), arrival.asked);
             if fell_short.is_some() {
@@ -28,7 +28,7 @@ impl Playback {
         if !self.is_catching_up() {
             return AdvanceOutcome::Jumped;
         }
-        self.current_players = self.runs().player_handles();
+        self.current_players = self.runs.player_handles();
         self.throttled_age += seconds;
         if self.throttled_age >= PANEL_REFRESH_SECONDS {
             self.update_throttled();

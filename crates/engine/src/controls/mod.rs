@@ -96,9 +96,7 @@ fn of_side(players: &[PlayerHandle], side: Side) -> &PlayerHandle {
 /// One run, or two runs in lockstep, along with the user's selection, tool and notices.
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct Playback {
-    /// `None` for a single run.
-    pair: Option<Box<dyn RunController>>,
-    single: SingleRun,
+    runs: Box<dyn RunController>,
     current_players: Vec<PlayerHandle>,
     /// Handles to the players as of the last panel refresh. The panels are refreshed ten times a second
     /// during playback.
@@ -150,15 +148,10 @@ pub struct Playback {
 impl Playback {
     pub fn new(runs: Box<dyn RunController>) -> Self {
         let players = runs.player_handles();
-        Playback { pair: Some(runs), ..Playback::of(players) }
-    }
-
-    fn of(players: Vec<PlayerHandle>) -> Self {
         let first = players[0].clone();
         let first = first.get();
         Playback {
-            pair: None,
-            single: SingleRun(players[0].clone()),
+            runs,
             throttled: players.clone(),
             announcer: Announcer::new(players.len()),
             announces_outcomes: false,
@@ -196,12 +189,7 @@ impl Playback {
     }
 
     pub fn from_player(player: Player) -> Self {
-        Playback::of(vec![PlayerHandle::new(player)])
-    }
-
-    /// A single run becomes a trait object only here, so that a page can open it without the code for playing it.
-    fn runs(&self) -> &dyn RunController {
-        self.pair.as_deref().unwrap_or(&self.single)
+        Playback::new(Box::new(SingleRun(PlayerHandle::new(player))))
     }
 
     /// Opens the scenario from a URL. The run starts playing, unless the URL links to a specific moment.
@@ -320,7 +308,7 @@ impl Playback {
     }
 
     pub fn url_fragment(&self) -> String {
-        self.runs().comparison_address().unwrap_or_else(|| queries::address(&self.player().timeline))
+        self.runs.comparison_address().unwrap_or_else(|| queries::address(&self.player().timeline))
     }
 
     /// Returns whether the URL is due for an update, and restarts the timer if so.
@@ -364,7 +352,7 @@ impl Playback {
 
         let had_work = queries::work_limit(&self.player().timeline).is_none();
         let start_ms = clock();
-        let stops = self.runs().tick(seconds);
+        let stops = self.runs.tick(seconds);
         let took_ms = clock() - start_ms;
         self.for_each_player(|player| player.pace.adapt_event_budget(took_ms, seconds));
         for (stop, side) in stops.into_iter().zip(Side::BOTH) {
@@ -390,7 +378,7 @@ impl Playback {
             return AdvanceOutcome::Jumped;
         }
 
-        self.current_players = self.runs().player_handles();
+        self.current_players = self.runs.player_handles();
         self.address_age += seconds;
         self.announcer.announce_news(&self.current_players, self.announces_outcomes);
         self.throttled_age += seconds;
@@ -447,7 +435,7 @@ impl Playback {
     pub fn refresh_after_change(&mut self) -> bool {
         let reached = self.update_goal();
         self.drop_past_cue();
-        self.current_players = self.runs().player_handles();
+        self.current_players = self.runs.player_handles();
         self.update_throttled();
         self.address_age = f64::INFINITY;
         self.announcer.announce_news(&self.current_players, self.announces_outcomes);

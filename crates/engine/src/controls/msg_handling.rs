@@ -21,14 +21,14 @@ impl Playback {
             Msg::SetRunning(true) | Msg::TogglePlay => by_hand::play(self),
             Msg::Seek(when) => {
                 self.set_playing(false);
-                self.runs().seek(side, when);
+                self.runs.seek(side, when);
                 self.announcer.announce_position(&self.current_players);
                 self.say_stuck();
             }
             Msg::SeekTime(at) => self.pause_at(at),
-            Msg::SeekToEnd => self.runs().seek_to_end(),
+            Msg::SeekToEnd => self.runs.seek_to_end(),
             Msg::Forward(step) => {
-                if self.runs().step_to_next(step) {
+                if self.runs.step_to_next(step) {
                     self.announcer.announce_position(&self.current_players);
                 } else {
                     self.show_error(tr(notice::NO_NEXT_STEP).to_owned());
@@ -36,7 +36,7 @@ impl Playback {
                 }
             }
             Msg::Back(step) => {
-                self.runs().step_to_previous(step);
+                self.runs.step_to_previous(step);
                 self.announcer.announce_position(&self.current_players);
             }
             Msg::Pace(pace) => self.choose_speed(side, pace),
@@ -45,11 +45,11 @@ impl Playback {
             Msg::ActAll(inputs) => self.act(side, &inputs),
             Msg::Undo => {
                 self.notice = None;
-                self.runs().undo();
+                self.runs.undo();
             }
             Msg::Branch(branch) => {
                 self.notice = None;
-                self.runs().switch_branch(branch);
+                self.runs.switch_branch(branch);
             }
             Msg::Select(selection) => self.select(side, selection),
             Msg::CloseActionBar => self.close_action_bar(),
@@ -82,7 +82,7 @@ impl Playback {
 
     fn pause_at(&mut self, at: Micros) {
         self.set_playing(false);
-        self.runs().seek_time(at);
+        self.runs.seek_time(at);
         if let Some(notice) = self.current_players.iter().find_map(|run| Notice::fell_short(&run.get(), at)) {
             self.notice = Some(notice);
         }
@@ -138,7 +138,7 @@ impl Playback {
 
         let before = self.violation_counts();
         for (nth, input) in inputs.iter().enumerate() {
-            match self.runs().act(side, input) {
+            match self.runs.act(side, input) {
                 Ok(notice) if nth > 0 => {
                     self.for_each_player(|player| player.timeline.history.join_last_two_actions());
                     self.notice = self.notice.take().or(notice);
@@ -158,7 +158,7 @@ impl Playback {
             // The message arrives immediately, even while playback is paused. The next input might deliver the reply.
             if matches!(input, Input::Deliver(_)) && (!self.is_playing() || inputs.len() > 1) {
                 let at = self.player().current_instant().at;
-                self.runs().seek_time(at);
+                self.runs.seek_time(at);
             }
         }
 
@@ -193,7 +193,7 @@ impl Playback {
     /// Hands the message back if it doesn't ask for a new run.
     fn start_run(&mut self, msg: Msg) -> Option<Msg> {
         let nodes_before = self.player().node_names().len();
-        let Some(result) = self.runs().start_requested_run(&msg) else { return Some(msg) };
+        let Some(result) = self.runs.start_requested_run(&msg) else { return Some(msg) };
         self.clear_selection();
         match result {
             Ok(()) => self.set_playing(true),

@@ -98,7 +98,7 @@ impl Playback {
             self.step_replay = None;
             return AdvanceOutcome::TimePassed;
         };
-        self.runs().seek(side, when);
+        self.runs.seek(side, when);
         self.side = side;
         self.selection = event.map(Selection::Event);
         AdvanceOutcome::Jumped
