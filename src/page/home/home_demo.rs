@@ -18,10 +18,6 @@ use tour::{Caption, Ideas};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// Writing a link takes code that the first frame can do without, and that the lab is about to load anyway.
-static ADDRESS: Lazy<fn(&Player) -> String> =
-    lazy!(controls: fn(&Player) -> String = |player| queries::address(&player.timeline));
-
 /// The captions after the opening one come with the rest of the home page.
 static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> Caption = |player| {
     tour::caption(player.world(), player.timeline.frame(), player.timeline.applied_inputs())
@@ -209,7 +205,7 @@ impl Component for HomePageDemo {
                     <p class="hero-hint">{ invitation.map(|invitation| invitation.gesture) }</p>
                     { round_button(name, path, link.callback(move |_| Event::Play(!should_play))) }
                     { round_button(t!("Start over"), icons::RESTART, link.callback(|_| Event::StartOver)) }
-                    <a href={lab_address()} onclick={link.callback(Event::Open)}>{ t!("Open the lab") }</a>
+                    <a href={format!("#/{}", tour::LAB)} onclick={link.callback(Event::Open)}>{ t!("Open the lab") }</a>
                 </div>
             </section>
         }
@@ -239,12 +235,7 @@ impl HomePageDemo {
         }
         click.prevent_default();
         run.should_play = false;
-        let player = run.player.clone();
-        spawn_local(async move {
-            platform::go(
-                &ADDRESS.load().await.map_or_else(|_| lab_address(), |address| address(&player.get())),
-            );
-        });
+        platform::go(&queries::address(&run.player.get().timeline));
     }
 
     fn drawing(&self, run: &Run) -> Html {
@@ -264,10 +255,6 @@ impl HomePageDemo {
             dispatch: self.dispatch.clone(),
         })
     }
-}
-
-fn lab_address() -> String {
-    format!("#/{}", tour::LAB)
 }
 
 fn round_button(name: &'static str, path: &'static str, onclick: Callback<MouseEvent>) -> Html {

@@ -65,7 +65,6 @@ pub struct Controls {
     pub extend_status_logs: fn(&mut Playback) -> bool,
     pub highlight_sentence: fn(&Player, &mut Highlights),
     pub highlight_comparison: fn(&Playback, &mut Highlights),
-    pub url_fragment: fn(&Playback) -> String,
     pub compare: fn(&mut LabPage, &ComparisonTarget),
 }
 
@@ -75,10 +74,13 @@ pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls
         extend_status_logs: |playback| playback.extend_status_logs(platform::now),
         highlight_sentence,
         highlight_comparison,
-        url_fragment: Playback::url_fragment,
         compare: LabPage::compare,
     }
 });
+
+pub fn are_controls_loaded() -> bool {
+    CONTROLS.get().is_some()
+}
 
 impl LabPage {
     fn control_slots(&self, ctx: &Context<Self>) -> ControlSlots {

@@ -23,7 +23,7 @@ use crate::page::lab::lab_panels::{LAB_PANELS, LabPanels, LayoutSlots};
 use crate::page::run::stage::{StageProps, stage_view, unmeasured_stage_view};
 use crate::page::widgets::lazy_view::{lazy_view, load_error_view};
 use crate::platform::{self, FrameSchedule, Listener, SizeObserver};
-use controls::{CONTROLS, ControlSlots};
+use controls::{CONTROLS, ControlSlots, are_controls_loaded};
 use host_commands::{HostCommand, HostQueue};
 use host_mode::HostMode;
 use netsplit_catalogue::lazy::LoadError;
@@ -175,7 +175,7 @@ impl Component for LabPage {
         // pressed in between.
         page.keys = (!page.place.is_embedded()).then(|| page.listen(ctx));
         if !page.place.is_embedded()
-            && CONTROLS.get().is_some()
+            && are_controls_loaded()
             && platform::has_panel_styles()
             && let Some(set_up) = LAB_PANELS.get()
         {
@@ -197,7 +197,7 @@ impl Component for LabPage {
         self.observer = self.stage.cast().and_then(|element: web_sys::Element| {
             SizeObserver::new(&element, move |width, height| link.send_message(Event::Size { width, height }))
         });
-        if CONTROLS.get().is_some() {
+        if are_controls_loaded() {
             return ctx.link().send_message(Event::Mounted);
         }
         ctx.link().send_future(async {

@@ -1,6 +1,6 @@
 //! Event handling for the lab page.
 
-use super::controls::CONTROLS;
+use super::controls::{CONTROLS, are_controls_loaded};
 use super::host_mode::HostMode;
 use super::{Event, LabPage, frames};
 use crate::page::lab::lab_panels::{self, LAB_PANELS};
@@ -144,13 +144,12 @@ impl LabPage {
     }
 
     fn write_address_if_due(&mut self) {
-        let Some(controls) = CONTROLS.get() else { return };
-        if !self.playback.take_url_update_due() || self.place != HostMode::Page {
+        if !are_controls_loaded() || !self.playback.take_url_update_due() || self.place != HostMode::Page {
             return;
         }
         let lesson = self.active_lesson.as_ref().map(|active_lesson| active_lesson.current_step_url());
         let example = || self.panels.as_ref()?.example_address(&self.playback);
-        let mut address = lesson.or_else(example).unwrap_or_else(|| (controls.url_fragment)(&self.playback));
+        let mut address = lesson.or_else(example).unwrap_or_else(|| self.playback.url_fragment());
         if self.playback.is_outline && self.active_lesson.is_none() {
             address.push(if address.contains('?') { '&' } else { '?' });
             address += super::OUTLINE;

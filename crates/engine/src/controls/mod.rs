@@ -308,7 +308,7 @@ impl Playback {
     }
 
     pub fn url_fragment(&self) -> String {
-        self.runs.comparison_address().unwrap_or_else(|| queries::address(&self.player().timeline))
+        self.runs.url_fragment()
     }
 
     /// Returns whether the URL is due for an update, and restarts the timer if so.

@@ -60,8 +60,8 @@ impl RunController for PlayerPair {
         Some(runs.and_then(|runs| self.add_runs(&runs).map_err(|why| why.to_string())))
     }
 
-    fn comparison_address(&self) -> Option<String> {
-        Some(payload::comparison_address(&self.scenarios(), self.labs()[0].compression()))
+    fn url_fragment(&self) -> String {
+        payload::comparison_address(&self.scenarios(), self.labs()[0].compression())
     }
 }
 

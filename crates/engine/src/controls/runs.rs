@@ -33,11 +33,8 @@ pub trait RunController {
     /// Starts the new run requested by `msg`, or explains why the run can't be started. Returns `None` if
     /// the message doesn't request a new run.
     fn start_requested_run(&self, msg: &Msg) -> Option<Result<(), String>>;
-    /// Returns the URL fragment that reopens a comparison. A single run leaves this to its player, which keeps the
-    /// code for links out of the first download.
-    fn comparison_address(&self) -> Option<String> {
-        None
-    }
+    /// Returns the URL fragment that reopens the runs at this moment.
+    fn url_fragment(&self) -> String;
 }
 
 pub(super) struct SingleRun(pub PlayerHandle);
@@ -95,6 +92,10 @@ impl RunController for SingleRun {
             player.seek(run.shown);
         }
         Some(result)
+    }
+
+    fn url_fragment(&self) -> String {
+        queries::address(&self.0.get().timeline)
     }
 }
 
