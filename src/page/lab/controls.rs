@@ -2,9 +2,9 @@
 //! load after the first frame.
 
 use super::banner::notice_banner_view;
-use super::clock_key::{clock_key_view, highlight_comparison};
+use super::clock_key::clock_key_view;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
-use super::sentence::{Sentence, highlight_sentence};
+use super::sentence::Sentence;
 use super::status::run_status_view;
 use super::{Event, LabPage, goal};
 use crate::page::plugins;
@@ -26,11 +26,8 @@ use crate::page::widgets::memo::{memo_view, memo_view_by_version};
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route;
-use netsplit_draw::stage::content::look::Highlights;
-use netsplit_engine::controls::{
-    ComparisonTarget, Dialog, Msg, Notice, Permissions, Playback, PlayerHandle, Tool,
-};
-use netsplit_engine::player::{Player, Side, queries};
+use netsplit_engine::controls::{Dialog, Msg, Notice, Permissions, PlayerHandle, Tool};
+use netsplit_engine::player::{Side, queries};
 use netsplit_text::t;
 use wasm_bindgen::JsCast;
 use web_sys::Element;
@@ -59,24 +56,9 @@ pub struct ControlSlots {
     pub table: Html,
 }
 
-/// The code that a lab's first frame can do without.
-pub struct Controls {
-    pub render: fn(&LabPage, &Context<LabPage>) -> ControlSlots,
-    pub extend_status_logs: fn(&mut Playback) -> bool,
-    pub highlight_sentence: fn(&Player, &mut Highlights),
-    pub highlight_comparison: fn(&Playback, &mut Highlights),
-    pub compare: fn(&mut LabPage, &ComparisonTarget),
-}
+type Render = fn(&LabPage, &Context<LabPage>) -> ControlSlots;
 
-pub static CONTROLS: Lazy<&'static Controls> = lazy!(controls: &'static Controls = const {
-    &Controls {
-        render: LabPage::control_slots,
-        extend_status_logs: |playback| playback.extend_status_logs(platform::now),
-        highlight_sentence,
-        highlight_comparison,
-        compare: LabPage::compare,
-    }
-});
+pub static CONTROLS: Lazy<Render> = lazy!(controls: Render = LabPage::control_slots);
 
 pub fn are_controls_loaded() -> bool {
     CONTROLS.get().is_some()

@@ -241,7 +241,7 @@ impl Component for LabPage {
             player.timeline.playhead.quick_digest()
         };
         let styled = CONTROLS.get().filter(|_| platform::has_panel_styles());
-        let mut controls = styled.map_or_default(|controls| (controls.render)(self, ctx));
+        let mut controls = styled.map_or_default(|render| render(self, ctx));
         let dialog = std::mem::take(&mut controls.dialog);
         let spoken_faults = std::mem::take(&mut controls.spoken_faults);
         let pseudocode = controls.pseudocode.take();
@@ -473,8 +473,6 @@ impl LabPage {
     fn highlights(&self) -> Rc<Highlights> {
         let light = self.authors_highlights();
         let spot = self.panels.as_ref().and_then(|panels| panels.spotlight_node());
-        // A lesson points at nodes itself.
-        let controls = CONTROLS.get().filter(|_| self.active_lesson.is_none());
         let mut light =
             Highlights { spot, vector_clocks: self.playback.shows_vector_clocks, ..(*light).clone() };
         light.is_outline |= self.playback.is_outline;
@@ -483,9 +481,10 @@ impl LabPage {
             light.hides_labels = figure.hides_labels;
             light.hidden.extend_from_slice(&figure.hidden_nodes);
         }
-        if let Some(controls) = controls {
-            (controls.highlight_sentence)(&self.playback.player(), &mut light);
-            (controls.highlight_comparison)(&self.playback, &mut light);
+        // The sentence and the clocks' key come with the controls. A lesson points at nodes itself.
+        if are_controls_loaded() && self.active_lesson.is_none() {
+            sentence::highlight_sentence(&self.playback.player(), &mut light);
+            clock_key::highlight_comparison(&self.playback, &mut light);
         }
         Rc::new(light)
     }

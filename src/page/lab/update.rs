@@ -29,12 +29,7 @@ impl LabPage {
             Event::ControlsLoaded(loaded) => self.unloaded = loaded.err(),
             Event::Panels(event) => return self.handle_panels_event(event),
             Event::Do(msg) if !self.is_allowed(&msg) => return false,
-            Event::Do(Msg::Compare(with)) => {
-                // Only the controls send this message.
-                if let Some(controls) = CONTROLS.get() {
-                    (controls.compare)(self, &with);
-                }
-            }
+            Event::Do(Msg::Compare(with)) => self.compare(&with),
             Event::Do(msg) => {
                 self.handle_msg(msg);
                 self.refresh_after_change();
@@ -118,9 +113,8 @@ impl LabPage {
             AdvanceOutcome::Jumped | AdvanceOutcome::Stopped(_) => self.refresh_after_change(),
         }
         self.write_address_if_due();
-        let controls = CONTROLS.get().filter(|_| !self.place.hides("timeline"));
-        let is_recoloured =
-            controls.is_some_and(|controls| (controls.extend_status_logs)(&mut self.playback));
+        let has_timeline = are_controls_loaded() && !self.place.hides("timeline");
+        let is_recoloured = has_timeline && self.playback.extend_status_logs(platform::now);
         self.run_next_pending_command() || around || is_recoloured || passed != AdvanceOutcome::Unchanged
     }
 
@@ -230,7 +224,7 @@ impl LabPage {
 
     /// Navigates to the comparison page. Playback stops first, so that this page can't overwrite the new URL
     /// in the meantime.
-    pub(super) fn compare(&mut self, with: &ComparisonTarget) {
+    fn compare(&mut self, with: &ComparisonTarget) {
         self.playback.set_playing(false);
         let address = with.comparison_url(&self.playback.player());
         let refused = address.map(|to| platform::go(&to)).err();
