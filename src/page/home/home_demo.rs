@@ -6,7 +6,7 @@ use crate::page::widgets::icons::{self, icon};
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform::{self, FrameLoop, SizeObserver, VisibilityObserver};
 use netsplit_catalogue::labs::{self, tour};
-use netsplit_catalogue::lazy::{Lazy, LoadError, lazy};
+use netsplit_catalogue::lazy::LoadError;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::primitives::geometry::Insets;
 use netsplit_engine::controls::{Msg, Permissions, PlayerHandle, Tool};
@@ -18,17 +18,10 @@ use tour::{Caption, Ideas};
 use yew::platform::spawn_local;
 use yew::prelude::*;
 
-/// The captions after the opening one come with the rest of the home page.
-static CAPTION: Lazy<fn(&Player) -> Caption> = lazy!(catalogue: fn(&Player) -> Caption = |player| {
-    tour::caption(player.world(), player.timeline.frame(), player.timeline.applied_inputs())
-});
-
 #[derive(Properties, PartialEq)]
 pub struct Props {
     /// Called once the demo is ready to play, or shows an error instead.
     pub on_shown: Callback<()>,
-    /// Whether the rest of the home page has loaded.
-    pub is_page_complete: bool,
 }
 
 pub enum Event {
@@ -36,8 +29,6 @@ pub enum Event {
     /// The first frame is on the screen.
     Painted,
     Retry,
-    /// The attempt to load the captions has ended.
-    CaptionsLoaded,
     /// An animation frame, with the seconds elapsed since the previous one.
     Frame {
         seconds: f64,
@@ -75,8 +66,7 @@ struct Run {
     player: PlayerHandle,
     /// Whether the run should play whenever it is in view.
     should_play: bool,
-    /// This is `None` if the visitor has acted before the captions have loaded.
-    caption: Option<Caption>,
+    caption: Caption,
     /// The ideas that the captions have explained so far.
     known: Ideas,
     light: Rc<Highlights>,
@@ -85,16 +75,6 @@ struct Run {
 fn load(ctx: &Context<HomePageDemo>) {
     let link = ctx.link().clone();
     spawn_local(async move { link.send_message(Event::Loaded(labs::load(tour::LAB).await)) });
-}
-
-/// The page reports a failed download, and tries again, because the captions are in the same file.
-fn load_captions(ctx: &Context<HomePageDemo>) {
-    if ctx.props().is_page_complete && CAPTION.get().is_none() {
-        ctx.link().send_future(async {
-            let _ = CAPTION.load().await;
-            Event::CaptionsLoaded
-        });
-    }
 }
 
 impl Component for HomePageDemo {
@@ -107,7 +87,6 @@ impl Component for HomePageDemo {
         if run.is_none() {
             load(ctx);
         }
-        load_captions(ctx);
         HomePageDemo {
             run,
             failed: None,
@@ -119,11 +98,6 @@ impl Component for HomePageDemo {
             observers: None,
             frames: None,
         }
-    }
-
-    fn changed(&mut self, ctx: &Context<Self>, _: &Props) -> bool {
-        load_captions(ctx);
-        false
     }
 
     fn rendered(&mut self, ctx: &Context<Self>, _: bool) {
@@ -164,11 +138,7 @@ impl Component for HomePageDemo {
             Event::Visible(is_visible) => self.is_visible = is_visible,
             Event::StartOver => self.run = Run::begin(self.run.as_ref().is_none_or(|run| run.should_play)),
             Event::Open(click) => self.open(&click),
-            Event::Frame { .. }
-            | Event::Stage(_)
-            | Event::Accept
-            | Event::Play(_)
-            | Event::CaptionsLoaded => {
+            Event::Frame { .. } | Event::Stage(_) | Event::Accept | Event::Play(_) => {
                 if let Some(run) = &mut self.run {
                     run.handle_event(event);
                 }
@@ -187,7 +157,7 @@ impl Component for HomePageDemo {
         };
         let player = run.player.get();
         let link = ctx.link();
-        let invitation = run.caption.as_ref().and_then(|caption| caption.invitation.as_ref());
+        let invitation = run.caption.invitation.as_ref();
         let is_waiting = invitation.is_none() && run.should_play;
         let pause = if is_waiting { t!("Watch…") } else { t!("Continue") };
         let should_play = run.should_play;
@@ -195,7 +165,7 @@ impl Component for HomePageDemo {
         html! {
             <section class="hero" aria-label={t!("Try it")} data-lab={tour::LAB} data-time={format_decimal(player.current_instant().at as i64, 3)}
                 data-events={player.current_instant().events.to_string()} data-running={player.pace.is_playing().to_string()}>
-                <div class="hero-caption" aria-live="polite">{ for run.caption.as_ref().map(caption_view) }</div>
+                <div class="hero-caption" aria-live="polite">{ caption_view(&run.caption) }</div>
                 <div class="hero-stage" ref={self.stage.clone()}>{ self.drawing(run) }</div>
                 <div class="hero-buttons">
                     // One button serves every invitation, so that it keeps the focus.
@@ -289,7 +259,7 @@ impl Run {
         let mut run = Run {
             player: PlayerHandle::new(player),
             should_play,
-            caption: Some(tour::opening()),
+            caption: tour::opening(),
             known: Ideas::default(),
             light: Rc::default(),
         };
@@ -312,11 +282,14 @@ impl Run {
     /// Brings the stage and the caption up to date with the run.
     fn refresh(&mut self) {
         self.player = self.player.with_current_revision();
-        if self.player.get().timeline.applied_inputs().is_empty() {
+        let player = self.player.get();
+        let inputs = player.timeline.applied_inputs();
+        if inputs.is_empty() {
             return;
         }
-        self.caption = CAPTION.get().map(|caption| caption(&self.player.get()));
-        let known = self.caption.as_ref().map_or(self.known, |caption| self.known.with(caption.introduces));
+        self.caption = tour::caption(player.world(), player.timeline.frame(), inputs);
+        drop(player);
+        let known = self.known.with(self.caption.introduces);
         if known != self.known {
             self.show(known);
         }
@@ -336,7 +309,7 @@ impl Run {
             Event::Play(should_play) => self.should_play = should_play,
             Event::Stage(Msg::Act(input)) => self.act(input),
             Event::Accept => {
-                let invitation = self.caption.take().and_then(|caption| caption.invitation);
+                let invitation = self.caption.invitation.take();
                 for input in invitation.map_or_default(|invitation| invitation.inputs) {
                     self.act(input);
                 }

@@ -93,7 +93,7 @@ impl Component for HomePage {
                             { buttons }
                         </div>
                         <div class="hero-place">
-                            <HomePageDemo on_shown={self.on_shown.clone()} is_page_complete={matches!(self.surroundings, Some(Ok(_)))} />
+                            <HomePageDemo on_shown={self.on_shown.clone()} />
                         </div>
                     </div>
                     { map }

@@ -11,7 +11,7 @@ use netsplit_text::{t, tn};
 
 const MAJORITY: usize = SERVERS / 2 + 1;
 
-/// Returns the caption of the healthy cluster. It is the only one that the first frame needs.
+/// Returns the caption of the healthy cluster.
 pub fn opening() -> Caption {
     Caption {
         headline: t!("Five computers, servers n1 to n5, save the same data in case some fail.").to_owned(),
