@@ -1,12 +1,11 @@
 //! What the tour says. Visitors do things in any order, so a caption depends only on the state of the run, and
 //! defines every term that the opening hasn't.
 
-use super::picture::without_key;
 use super::{CLIENTS, Caption, FIRST_LEADER, Ideas, Invitation, SERVERS, servers};
+use crate::raft::lab::view::server_of;
+use crate::raft::{Disk, LogCommand, Raft, Role, Server};
 use netsplit_kit::script::run_command;
-use netsplit_sim::{
-    Cell, CellState, Frame, GlyphShape, Health, Input, NodeId, Operation, Part, Picture, Sim, TimedInput,
-};
+use netsplit_sim::{Frame, Health, Input, Log, NodeId, Operation, Sim, TimedInput, World};
 use netsplit_text::{t, tn};
 
 const MAJORITY: usize = SERVERS / 2 + 1;
@@ -26,7 +25,7 @@ pub fn opening() -> Caption {
 /// Returns the caption for a run to which the visitor has done `inputs`.
 pub fn caption(world: &dyn Sim, frame: &Frame, inputs: &[TimedInput]) -> Caption {
     let has_logs = world.client_operations().iter().next().is_some();
-    let cluster = Cluster { world, frame, logs: has_logs.then(|| world.picture()).flatten() };
+    let cluster = Cluster { world: world.downcast(), frame };
     let sides = cluster.sides();
     let Some(majority) = sides.iter().find(|side| side.running.len() >= MAJORITY) else {
         return cluster.without_majority();
@@ -41,10 +40,8 @@ pub fn caption(world: &dyn Sim, frame: &Frame, inputs: &[TimedInput]) -> Caption
 }
 
 struct Cluster<'a> {
-    world: &'a dyn Sim,
+    world: &'a World<Raft>,
     frame: &'a Frame,
-    /// The lab's picture, once the visitor has saved something.
-    logs: Option<Picture>,
 }
 
 /// The servers that can reach each other.
@@ -80,7 +77,8 @@ impl Cluster<'_> {
     }
 
     fn election(&self) -> Caption {
-        let headline = match self.newest(GlyphShape::Hand, &self.running().collect::<Vec<_>>()) {
+        let is_candidate = |role: &Role| matches!(role, Role::Candidate { .. } | Role::PreCandidate { .. });
+        let headline = match self.newest(is_candidate, &self.running().collect::<Vec<_>>()) {
             Some(candidate) => t!("{server} asks the others to vote for it.", server = self.name(candidate)),
             None => t!("The servers need a new leader.").to_owned(),
         };
@@ -167,27 +165,24 @@ impl Cluster<'_> {
 
     /// Says what has become of the values that the visitor sent to a split cluster.
     fn outcome(&self, leader: NodeId, client: NodeId, stale: Option<NodeId>) -> String {
-        let newest = self.log(leader).last().filter(|cell| cell.state == CellState::Solid);
-        let Some(saved) = newest.filter(|_| !self.is_waiting(client)) else {
+        let saved =
+            self.values(leader).last().filter(|_| self.has_saved_all(leader) && !self.is_waiting(client));
+        let Some(value) = saved else {
             return t!("The larger side is saving a value. The smaller can't.").to_owned();
         };
-        let value = without_key(&saved.text);
-        let is_stuck = |cell: &&Cell| {
-            cell.state == CellState::Pending && self.log(leader).iter().all(|other| other.text != cell.text)
-        };
-        let stale_log = stale.map_or(&[][..], |stale| self.log(stale));
-        match stale_log.last().filter(is_stuck) {
+        let stale_log: Vec<&str> = stale
+            .filter(|stale| !self.has_saved_all(*stale))
+            .map_or_default(|stale| self.values(stale).collect());
+        match stale_log.last().filter(|last| self.values(leader).all(|own| own != **last)) {
             // The app sends its value again, and the stale leader logs it each time.
-            Some(stuck) if stale_log.iter().filter(|cell| cell.text == stuck.text).count() > 1 => t!(
+            Some(other) if stale_log.iter().filter(|logged| *logged == other).count() > 1 => t!(
                 "The larger side has saved {value}. The smaller can't save {other}, even on a retry.",
                 value,
-                other = without_key(&stuck.text)
+                other
             ),
-            Some(stuck) => t!(
-                "The larger side has saved {value}. The smaller can't save {other}.",
-                value,
-                other = without_key(&stuck.text)
-            ),
+            Some(other) => {
+                t!("The larger side has saved {value}. The smaller can't save {other}.", value, other)
+            }
             None => t!("The larger side has saved {value}. The smaller can't save anything.", value),
         }
     }
@@ -216,9 +211,12 @@ impl Cluster<'_> {
     /// Says what is still under way in a connected cluster, if anything.
     fn progress(&self, leader: NodeId, has_just_saved: bool) -> Option<String> {
         let server = self.name(leader);
-        let entries = |server| self.log(server).iter().map(|cell| (cell.index, cell.hue));
-        let is_behind = |other| !entries(other).eq(entries(leader));
-        let has_leftovers = |other| entries(other).any(|entry| entries(leader).all(|own| own != entry));
+        let own = &self.disk(leader).log;
+        let is_behind = |other| self.disk(other).log.last_index() < own.last_index();
+        let has_leftovers = |other| {
+            let log = &self.disk(other).log;
+            log.common_prefix(own) < log.last_index()
+        };
         let differs = || t!("The logs differ. {server} won the latest election, so its log counts.", server);
         if self.running().any(has_leftovers) {
             return Some(differs());
@@ -227,7 +225,7 @@ impl Cluster<'_> {
         let Some(value) = waiting.and_then(|write| write.value.as_deref()) else {
             return self.running().any(is_behind).then(differs);
         };
-        Some(if self.log(leader).iter().any(|cell| without_key(&cell.text) == value) {
+        Some(if self.values(leader).any(|logged| logged == value) {
             t!("{value} has reached the leader, {server}, which copies it to the others.", value, server)
         } else if has_just_saved {
             t!("{value} is on its way to the leader, {server}.", value, server)
@@ -296,15 +294,15 @@ impl Cluster<'_> {
         let side = |(nth, client): (usize, NodeId)| {
             let is_here = |server: &NodeId| cut.is_none_or(|cut| cut.sides[nth].contains(*server));
             let running: Vec<NodeId> = self.running().filter(is_here).collect();
-            Side { leader: self.newest(GlyphShape::Crown, &running), running, client }
+            Side { leader: self.newest(|role| matches!(role, Role::Leader(_)), &running), running, client }
         };
         CLIENTS.into_iter().enumerate().take(if cut.is_some() { 2 } else { 1 }).map(side).collect()
     }
 
-    /// Returns a server that has the role with this shape, and the highest term of all the `servers`.
-    fn newest(&self, shape: GlyphShape, servers: &[NodeId]) -> Option<NodeId> {
+    /// Returns a server that has a wanted role, and the highest term of all the `servers`.
+    fn newest(&self, is_wanted: fn(&Role) -> bool, servers: &[NodeId]) -> Option<NodeId> {
         let highest = servers.iter().map(|server| self.term(*server)).max()?;
-        let has_role = |server: &NodeId| self.frame.nodes[server.index()].glyph.shape == shape;
+        let has_role = |server: &NodeId| self.state(*server).is_some_and(|state| is_wanted(&state.role));
         servers.iter().copied().filter(has_role).find(|server| self.term(*server) == highest)
     }
 
@@ -313,22 +311,37 @@ impl Cluster<'_> {
     }
 
     fn is_up(&self, server: NodeId) -> bool {
-        self.frame.nodes[server.index()].health == Health::Up
+        self.world.nodes()[server.index()].health == Health::Up
     }
 
     fn term(&self, server: NodeId) -> u64 {
-        self.frame.nodes[server.index()].glyph.epoch.map_or(0, |term| term.number)
+        self.disk(server).current_term
+    }
+
+    fn disk(&self, server: NodeId) -> &Disk {
+        &self.world.nodes()[server.index()].disk
+    }
+
+    fn state(&self, server: NodeId) -> Option<&Server> {
+        server_of(&self.world.nodes()[server.index()])
     }
 
     fn name(&self, server: NodeId) -> &str {
         &self.world.node_names()[server.index()]
     }
 
-    fn log(&self, server: NodeId) -> &[Cell] {
-        match self.logs.as_ref().and_then(|picture| picture.cards[server.index()].parts.first()) {
-            Some(Part::Log(log)) => &log.cells,
-            _ => &[],
-        }
+    /// Returns the values at the end of a log that its card can show. The letters repeat in a longer one.
+    fn values(&self, server: NodeId) -> impl Iterator<Item = &str> {
+        let log = &self.disk(server).log;
+        log.from(log.last_index().saturating_sub(Log::TAIL) + 1).filter_map(|entry| match &entry.command {
+            LogCommand::Op { op, .. } => op.value.as_deref(),
+            LogCommand::Noop | LogCommand::Configuration(_) => None,
+        })
+    }
+
+    /// Whether a server knows that its whole log is committed.
+    fn has_saved_all(&self, server: NodeId) -> bool {
+        self.state(server).is_some_and(|state| state.commit_index >= self.disk(server).log.last_index())
     }
 
     fn is_waiting(&self, client: NodeId) -> bool {

@@ -1,7 +1,4 @@
 //! The tour on the home page: five servers that the visitor breaks, one idea at a time.
-//!
-//! It sees the run only as a [`Sim`](netsplit_sim::Sim). If it used the protocol's own types, the code that it
-//! shared with the lab would move into the main module, which every page downloads.
 
 mod captions;
 mod picture;

@@ -70,12 +70,8 @@ fn plain_content(message: &MessageRecord, known: Ideas) -> PayloadContent {
 }
 
 fn keep_only_value(cell: &mut Cell) {
-    cell.text = without_key(&cell.text);
+    // The tour writes to only one key, so `x←A` can be `A`.
+    cell.text = cell.text.replace("x←", "");
     cell.hue = None;
     cell.above.clear();
-}
-
-/// The tour writes to only one key, so `x←A` can be `A`.
-pub(super) fn without_key(text: &str) -> String {
-    text.replace("x←", "")
 }
