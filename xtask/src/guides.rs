@@ -11,7 +11,7 @@ use std::path::Path;
 /// The files that become pages. The others are about developing Netsplit. `README` lists the guides.
 const NAMES: &str = "README teaching examples lessons courses practice homework embedding figures recipes programs \
     playground own-runs histories traces command-line why incidents published-figures survive \
-    products what-the-labs-survive";
+    products";
 
 /// A guide with fewer sections needs no list of them.
 const LISTED_SECTIONS_MIN: usize = 6;

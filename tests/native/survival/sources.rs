@@ -1,4 +1,4 @@
-//! Checks the table in `docs/what-the-labs-survive.md`, which compares each lab with what its source promises.
+//! Checks the table in `what-the-labs-survive.md`, which compares each lab with what its source promises.
 
 use super::rows::check_rows;
 use super::{setup, survey_until};
@@ -7,7 +7,7 @@ use netsplit_sim::ServiceState;
 use netsplit_survival::{Finding, Kind, Outcome, Survey};
 use netsplit_test_support::runs::on_all_cores;
 
-const GUIDE: &str = include_str!("../../../docs/what-the-labs-survive.md");
+const PROMISES: &str = include_str!("what-the-labs-survive.md");
 
 /// Returns the columns *crashes*, *weak points*, *one node cut off* and *data loss*.
 fn columns(survey: &Survey) -> [String; 4] {
@@ -57,8 +57,8 @@ fn each_lab_survives_what_its_source_promises_and_has_true_rows() {
     let all = labs::all();
     on_all_cores(all.len() as u64, |index| {
         let lab = all[index as usize].about;
-        let row = GUIDE.lines().find(|line| line.starts_with(&format!("| `{}` ", lab.id)));
-        assert_eq!(row.is_some(), lab.no_table.is_empty(), "the guide's row for {}", lab.id);
+        let row = PROMISES.lines().find(|line| line.starts_with(&format!("| `{}` ", lab.id)));
+        assert_eq!(row.is_some(), lab.no_table.is_empty(), "the table's row for {}", lab.id);
         let Some(row) = row else { return };
 
         let survey = survey_until(&setup(lab.id, &[], &[]), |_, _| false);
