@@ -3,11 +3,11 @@
 use netsplit_catalogue::{file, link, resolve};
 use netsplit_engine::controls::{Msg, Question};
 use netsplit_engine::player::Side;
-use netsplit_engine::scenario::{Scenario, pair, preset};
+use netsplit_engine::scenario::{pair, preset};
 use netsplit_engine::search::{SearchQuestion, Shrinker};
 use netsplit_engine::why::explain;
 use netsplit_lessons::example::run_of;
-use netsplit_sim::{GivenLine, MS, Settings, When};
+use netsplit_sim::{GivenLine, Settings};
 use netsplit_test_support::runs::{lab, player_of};
 
 /// Reading this file adds `rate=0` after the `given` lines, whose spelling is unusual.

@@ -165,7 +165,7 @@ impl Session {
             let progress = Progress { phase: Phase::Shrinking, seed, seconds, seconds_max: Some(budget) };
             (seconds < budget).then_some(progress)
         };
-        watch(shrink(test, &mut failure), progress, host).await;
+        Box::pin(watch(shrink(test, &mut failure), progress, host)).await;
         // The extra reads can change the run, and then it is shown without them.
         if let Some(kind) = failure.wrong_final_read()
             && let Some(shown) = play(test, &failure.plan, test.demonstrate(&failure.plan), host).await

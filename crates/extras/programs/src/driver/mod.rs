@@ -160,7 +160,7 @@ impl<'a> Driver<'a> {
             statistics,
             error,
             digest: world.digest(),
-            run_hash: Sim::run_hash(world),
+            run_hash: world.run_hash(),
             work: test.work(),
             inputs,
             end: world.when(),
