@@ -42,7 +42,7 @@ fn links_keep_their_starting_state() {
         let opened = link::decode(pinned).unwrap();
         assert!(opened.settings.has_given());
         assert_eq!(opened.settings, run.settings);
-        assert!(resolve::player(&opened).unwrap().1, "it plays as it was recorded");
+        assert_eq!(player_of(&opened).current_instant(), opened.shown, "it has as many events as it had");
         assert_eq!(link::decode(&link::encode(&run)).unwrap().settings, run.settings);
     }
 }

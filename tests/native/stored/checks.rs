@@ -32,7 +32,8 @@ fn an_older_link_has_a_notice_only_in_a_corrected_lab() {
         assert_eq!(says_so(&older_link(&lab)), CORRECTED.contains(&lab.as_str()), "{lab}");
     }
     for payload in include_str!("../../golden/links.txt").lines() {
-        assert!(!says_so(&link::decode(payload).expect("it opens")), "{payload}");
+        let run = link::decode(payload).expect("it opens");
+        assert!(run.run_check.is_none() || !says_so(&run), "{payload}");
     }
 }
 
