@@ -89,6 +89,38 @@ jobs:
           cache-bin: false
       - run: cargo xtask test --extras
 
+  # A release doesn't wait for this job, because its packages are built elsewhere.
+  readme:
+    strategy:
+      fail-fast: false
+      matrix:
+        runner: [macos-latest, windows-latest]
+    runs-on: ${{ matrix.runner }}
+    timeout-minutes: 120
+    defaults:
+      run:
+        shell: bash
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
+      - run: rustup toolchain install
+      - name: Run `cargo xtask serve`, with and without `--release`
+        # The runner ends both servers when the job is over.
+        run: |
+          serve() {
+            cargo xtask serve --port "$@" &
+            until curl --silent --output "$RUNNER_TEMP/$1.html" "http://127.0.0.1:$1/"; do
+              kill -0 $!
+              sleep 5
+            done
+            grep --quiet netsplit-web "$RUNNER_TEMP/$1.html"
+          }
+          serve 8080
+          serve 8081 --release
+      - run: cargo xtask test
+
   crates:
     runs-on: ubuntu-latest
     timeout-minutes: 30
