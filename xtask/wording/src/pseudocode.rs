@@ -1,14 +1,14 @@
 //! Extracts the lines of the labs' pseudocode, which are translated like any other message.
 
 use crate::extract::Message;
-use netsplit_lab_folders::{labs, root};
+use crate::source::read;
+use netsplit_lab_folders::labs;
 use netsplit_lesson_format::algorithm::{Algorithm, TRANSLATION_CONTEXT};
 
 pub fn messages() -> Vec<Message> {
     let mut messages: Vec<Message> = Vec::new();
     for file in labs().iter().map(netsplit_lab_folders::LabFolder::algorithm).filter(|file| file.exists()) {
-        let path = file.strip_prefix(root()).expect("it is the project's").display().to_string();
-        let text = std::fs::read_to_string(&file).unwrap_or_else(|why| panic!("{path}: {why}"));
+        let (path, text) = read(&file);
         for line in Algorithm::read(&text).unwrap_or_else(|why| panic!("{path}: {why}")).lines {
             match messages.iter_mut().find(|known| known.text == line.text) {
                 Some(known) if known.files.contains(&path) => {}

@@ -53,10 +53,16 @@ pub fn source_texts() -> Vec<(String, String)> {
         .collect()
 }
 
-fn read(file: &Path) -> (String, String) {
-    let path = file.strip_prefix(root()).expect("it is the project's").display().to_string();
+/// Returns a file's path within the project, and its text.
+pub(crate) fn read(file: &Path) -> (String, String) {
+    let path = project_path(file);
     let code = fs::read_to_string(file).unwrap_or_else(|why| panic!("{path}: {why}"));
     (path, code)
+}
+
+/// Returns a file's path relative to the workspace root. The catalogues name files with slashes, even on Windows.
+fn project_path(file: &Path) -> String {
+    file.strip_prefix(root()).expect("it is the project's").to_string_lossy().replace('\\', "/")
 }
 
 impl Source {
@@ -132,5 +138,15 @@ pub fn name(token: Option<&TokenTree>) -> Option<String> {
     match token? {
         TokenTree::Ident(name) => Some(name.to_string()),
         _ => None,
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_path_from_windows_gets_slashes() {
+        assert_eq!(project_path(&root().join(r"crates/labs\time\src")), "crates/labs/time/src");
     }
 }
