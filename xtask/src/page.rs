@@ -104,10 +104,9 @@ fn shrink(folder: &Path) -> Outcome {
     // The playground's examples stay readable.
     files.extend(["editor.js", "playground.css"].map(|name| folder.join("playground").join(name)));
     files.push(folder.join(site_files::LOADER));
-    let mut esbuild = command("esbuild");
-    esbuild.args(["--minify", "--charset=utf8", "--log-level=warning", "--allow-overwrite"]);
-    esbuild.arg(format!("--outdir={}", folder.display())).args(files);
-    run(esbuild)
+    let mut minify = command("node");
+    minify.arg("xtask/scripts/minify.mjs").arg(folder).args(files);
+    run(minify)
 }
 
 /// Marks the style sheets that a browser downloads only once boot.js enables them.

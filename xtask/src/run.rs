@@ -49,9 +49,8 @@ pub fn npm(args: &[&str]) -> Command {
 pub fn tool_path() -> std::ffi::OsString {
     let tools = [crate::tools::tools_root(), crate::tools::conda_root(), crate::tools::go_root()]
         .map(|root| root.join("bin"));
-    let ours = tools.into_iter().chain([root().join("xtask/scripts/node_modules/.bin")]);
     let theirs = std::env::var_os("PATH").unwrap_or_default();
-    let all: Vec<PathBuf> = ours.chain(std::env::split_paths(&theirs)).collect();
+    let all: Vec<PathBuf> = tools.into_iter().chain(std::env::split_paths(&theirs)).collect();
     std::env::join_paths(all).expect("PATH was split from a valid PATH")
 }
 
