@@ -1,7 +1,8 @@
-// Minifies wasm-bindgen's script and optimises the WebAssembly modules, in place: node xtask/scripts/shrink.mjs SCRIPT MAIN_MODULE PART…
+// Minifies wasm-bindgen's script and optimises the WebAssembly modules, in place: node xtask/scripts/shrink.mjs SCRIPT MAIN_MODULE FOLDER_OF_PARTS
 // Uses one worker per core instead of one per module, because binaryen takes two seconds to start.
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { availableParallelism } from "node:os";
+import { join } from "node:path";
 import { Worker, isMainThread, workerData } from "node:worker_threads";
 import { withPlacesAsNames } from "./order.mjs";
 
@@ -10,7 +11,9 @@ const GIVEN = /^__wb\w+_[0-9a-f]{16}$/;
 
 if (isMainThread) {
   const { transform } = await import("esbuild");
-  const [script, ...files] = process.argv.slice(2);
+  const [script, main, folder] = process.argv.slice(2);
+  const parts = readdirSync(folder).filter((name) => name.endsWith(".wasm"));
+  const files = [main, ...parts.map((name) => join(folder, name))];
   const { code, mangleCache: names } = await transform(readFileSync(script, "utf8"), { minify: true, format: "esm", mangleProps: GIVEN, mangleCache: {} });
   writeFileSync(script, code);
   const workers = Math.min(availableParallelism(), files.length);

@@ -53,7 +53,11 @@ pub struct Shared {
 
 /// Returns the path of the module `name` in the working folder.
 fn file(work: &Path, name: &str) -> PathBuf {
-    work.join(name).with_extension("wasm")
+    work.join(file_name(name))
+}
+
+fn file_name(module: &str) -> String {
+    format!("{module}.wasm")
 }
 
 /// Writes the linked module to the page's folder without splitting it.
@@ -96,7 +100,7 @@ pub fn place(linked: &Path, work: &Path, page: &Path) -> Outcome<Modules> {
     files.sort();
     let [main, script] = [MAIN_MODULE, MAIN_SCRIPT].map(|name| bound.join(name));
     let mut shrink = command("node");
-    shrink.arg("xtask/scripts/shrink.mjs").arg(&script).arg(&main).args(&files);
+    shrink.arg("xtask/scripts/shrink.mjs").arg(&script).arg(&main).arg(work);
     run(shrink)?;
     let parts: Vec<String> =
         files.iter().filter_map(|file| stem(file).strip_prefix("split_")).map(str::to_owned).collect();
@@ -142,8 +146,8 @@ fn split(linked: &Path, work: &Path) -> Outcome<Vec<Shared>> {
         one.size = std::fs::metadata(file(work, &one.name)).map_or(0, |data| data.len());
     }
     // All chunks import the same memory and table, so any of them can tell the sizes.
-    let mut text = binaryen("wasm-dis");
-    text.arg(file(work, &shared[0].name));
+    let mut text = binaryen("wasm-dis", work);
+    text.arg(file_name(&shared[0].name));
     let adapter = passing_on(&output_of(text).unwrap_or_default());
     let Plan {
         with_main,
@@ -247,10 +251,12 @@ fn names(shared: &[Shared]) -> Vec<(&str, &str)> {
 
 /// Creates the command for one of binaryen's programs. These are WebAssembly themselves and are started about eighty
 /// times, each too briefly to repay Node for compiling more than the functions that run.
-fn binaryen(program: &str) -> Command {
+fn binaryen(program: &str, work: &Path) -> Command {
     let mut node = command("node");
+    // Hundreds of full paths wouldn't fit on Windows's command line, which has 32,767 characters.
+    node.current_dir(work);
     node.args(["--liftoff-only", "--wasm-lazy-compilation", "--wasm-lazy-validation"]);
-    node.arg(format!("xtask/scripts/node_modules/binaryen/bin/{program}"));
+    node.arg(root().join("xtask/scripts/node_modules/binaryen/bin").join(program));
     node
 }
 
@@ -261,12 +267,12 @@ fn merge(work: &Path, modules: &[(&str, &str)]) -> Outcome {
     if rest.is_empty() {
         return Ok(());
     }
-    let mut merge = binaryen("wasm-merge");
+    let mut merge = binaryen("wasm-merge", work);
     merge.arg("-g");
     for (name, imported) in modules {
-        merge.arg(file(work, name)).arg(imported);
+        merge.arg(file_name(name)).arg(imported);
     }
-    merge.arg("-o").arg(file(work, into));
+    merge.arg("-o").arg(file_name(into));
     run(merge)?;
     rest.iter().try_for_each(|(name, _)| {
         std::fs::remove_file(file(work, name)).map_err(|error| cannot("remove", &file(work, name), &error))
@@ -480,6 +486,24 @@ mod tests {
 
     fn shared(name: &str, users: &[&str], size: u64) -> Shared {
         Shared { name: name.into(), users: users.iter().map(|user| (*user).to_owned()).collect(), size }
+    }
+
+    #[test]
+    fn modules_are_merged_in_their_own_folder() {
+        let work = std::env::temp_dir().join(format!("netsplit merge {}", std::process::id()));
+        let merged = || {
+            crate::tools::script_packages()?;
+            make_folder(&work)?;
+            write(&file(&work, "a"), r#"(module (func (export "first")))"#)?;
+            write(&file(&work, "b"), r#"(module (func (export "second")))"#)?;
+            merge(&work, &[("a", "a"), ("b", "b")])?;
+            read(&file(&work, "a"))
+        };
+        let module = merged().unwrap_or_default();
+        let module = String::from_utf8_lossy(&module);
+        assert!(module.starts_with("\0asm") && module.contains("first") && module.contains("second"));
+        assert!(!file(&work, "b").exists());
+        let _ = std::fs::remove_dir_all(work);
     }
 
     #[test]

@@ -44,8 +44,7 @@ fn cargo_home() -> PathBuf {
     if let Some(home) = std::env::var_os("CARGO_HOME") {
         return home.into();
     }
-    let home = std::env::var_os("HOME").or_else(|| std::env::var_os("USERPROFILE"));
-    PathBuf::from(home.unwrap_or_default()).join(".cargo")
+    std::env::home_dir().unwrap_or_default().join(".cargo")
 }
 
 /// `cargo xtask setup`
@@ -123,7 +122,7 @@ pub fn typescript(config: &str) -> Outcome<Command> {
     Ok(typescript)
 }
 
-fn script_packages() -> Outcome {
+pub fn script_packages() -> Outcome {
     node_packages("xtask/scripts", "Biome and TypeScript check the page; binaryen and esbuild shrink it")
 }
 
