@@ -16,10 +16,11 @@ pub fn write(file: &Path, text: impl AsRef<[u8]>) -> Outcome {
     std::fs::write(file, text).map_err(|error| cannot("write", file, &error))
 }
 
-/// Lists a folder's entries, in no particular order.
+/// Lists a folder's entries, in no particular order. It skips hidden ones, such as the `.DS_Store` that macOS leaves.
 pub fn entries(folder: &Path) -> Outcome<Vec<PathBuf>> {
     let entries = std::fs::read_dir(folder).map_err(|error| cannot("read", folder, &error))?;
-    Ok(entries.flatten().map(|entry| entry.path()).collect())
+    let visible = entries.flatten().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    Ok(visible.map(|entry| entry.path()).collect())
 }
 
 /// Creates a folder and any missing parents.

@@ -59,9 +59,11 @@ mod tests {
     fn a_worker_lists_what_is_there() {
         let dist = std::env::temp_dir().join(format!("netsplit-offline-{}", std::process::id()));
         std::fs::create_dir_all(dist.join("icons")).expect("the folder for temporary files can be written");
-        for (name, text) in
-            [("index.html", "<meta name=\"netsplit\" data-module=\"x\">"), ("icons/a.png", "a")]
-        {
+        for (name, text) in [
+            ("index.html", "<meta name=\"netsplit\" data-module=\"x\">"),
+            ("icons/a.png", "a"),
+            (".DS_Store", ""),
+        ] {
             std::fs::write(dist.join(name), text).expect("a file can be written");
         }
         let worker = || {
@@ -75,6 +77,7 @@ mod tests {
             "{first}"
         );
         assert!(first.contains("\"./\": \"sha256-") && !first.contains("index.html\": "), "{first}");
+        assert!(!first.contains(".DS_Store"), "most hosts wouldn't serve it");
         let page = std::fs::read_to_string(dist.join("index.html")).expect("it is there");
         assert!(page.contains(" data-module=\"x\">"), "{page}");
         let version = page.split("data-offline=\"").nth(1).and_then(|rest| rest.split('"').next());
