@@ -471,7 +471,8 @@ fn guides_use_no_page_relative_path_to_netsplit_and_no_unpublished_address() {
     for path in
         files.flatten().map(|file| file.path()).chain([root.join("README.md")]).filter(|path| path.is_file())
     {
-        let text = std::fs::read_to_string(&path).expect("a guide is text");
+        // macOS leaves a binary `.DS_Store` in a folder that you have browsed.
+        let text = String::from_utf8_lossy_owned(std::fs::read(&path).expect("the file can be read"));
         for wrong in
             ["=\"netsplit/", "`netsplit/", "github.com/netsplit", "github:netsplit", "from a release"]
         {
