@@ -5,8 +5,9 @@ use crate::apt::{self, is_root};
 use crate::run::{command, output_of, root};
 use crate::tools::{install, node_packages, on_path};
 use crate::{Outcome, failed};
-use std::io::{IsTerminal, stdin};
-use std::path::PathBuf;
+use std::fs::File;
+use std::io::{IsTerminal, Read, stdin};
+use std::path::{Path, PathBuf};
 use std::sync::Once;
 
 const WHY: &str = "the browser tests run in it";
@@ -58,7 +59,9 @@ fn chromium() -> Outcome<Option<PathBuf>> {
     if playwrights_chromium_starts() || installers.iter().any(|installer| installer()) {
         return Ok(system_chromium());
     }
-    failed("cannot install Chromium. Install Chromium or Chrome yourself, or set CHROMIUM to its path")
+    failed(
+        "cannot install Chromium. Install Chromium or Chrome yourself, but not as a snap, or set CHROMIUM to its path",
+    )
 }
 
 fn system_chromium() -> Option<PathBuf> {
@@ -68,10 +71,18 @@ fn system_chromium() -> Option<PathBuf> {
         r"C:\Program Files\Google\Chrome\Application\chrome.exe",
     ];
     let named = [HEADLESS_CHROMIUM, "chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-    named
-        .into_iter()
-        .find_map(on_path)
-        .or_else(|| fixed.into_iter().map(PathBuf::from).find(|path| path.is_file()))
+    let mut found = named.into_iter().filter_map(on_path).chain(fixed.map(PathBuf::from));
+    found.find(|path| path.is_file() && !is_snap(path))
+}
+
+/// Whether a program is a link to Ubuntu's `snap`, or a script that starts a snap. A snap has a temporary folder of its own,
+/// so the tests would never find its downloads.
+fn is_snap(program: &Path) -> bool {
+    const SCRIPT_BYTES_MAX: u64 = 16 * 1024;
+    let mut start = Vec::new();
+    let _ = File::open(program).and_then(|file| file.take(SCRIPT_BYTES_MAX).read_to_end(&mut start));
+    program.canonicalize().is_ok_and(|target| target.ends_with("snap"))
+        || String::from_utf8_lossy(&start).contains("/snap/bin/")
 }
 
 /// Launches Playwright's copy, because a copy that exists can still lack its system libraries.
@@ -103,5 +114,27 @@ fn other_engines() {
     // Some distributions lack one of the packages. For example, Ubuntu ships Firefox as a snap.
     for package in missing.into_iter().filter(|package| !apt::install(&[package], WHY)) {
         println!("set-up: {package} isn't installed, so the tests that need it are skipped.");
+    }
+}
+
+#[cfg(all(test, unix))]
+mod tests {
+    use super::*;
+    use std::fs;
+
+    #[test]
+    fn a_snap_is_recognised_behind_a_link_and_behind_a_script() {
+        let folder = std::env::temp_dir().join(format!("netsplit-browsers-{}", std::process::id()));
+        fs::create_dir_all(&folder).expect("the folder for temporary files can be written");
+        for (name, text) in [
+            ("snap", ""),
+            ("ubuntu", "#!/bin/sh\nexec /snap/bin/chromium \"$@\"\n"),
+            ("debian", "#!/bin/sh\nexec /usr/lib/chromium/chromium \"$@\"\n"),
+        ] {
+            fs::write(folder.join(name), text).expect("a file can be written");
+        }
+        std::os::unix::fs::symlink("snap", folder.join("link")).expect("a link can be made");
+        assert_eq!(["link", "ubuntu", "debian"].map(|name| is_snap(&folder.join(name))), [true, true, false]);
+        let _ = fs::remove_dir_all(folder);
     }
 }

@@ -1,10 +1,13 @@
 // Drives a stock Firefox over WebDriver BiDi. Settings that Playwright can't emulate there (theme, reduced motion) are set through
 // preferences, so each combination needs its own Firefox instance.
-import { existsSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { firefox } from "playwright-core";
 
+// On Ubuntu, `firefox` starts a snap, which can't see the profile that Playwright puts into the temporary folder.
+const isSnap = (path) => readFileSync(path).includes("/snap/bin/");
+
 // The path to Firefox: $FIREFOX, or Debian's build.
-export const FIREFOX = [process.env.FIREFOX, "/usr/bin/firefox-esr", "/usr/bin/firefox"].find((path) => path && existsSync(path));
+export const FIREFOX = [process.env.FIREFOX, "/usr/bin/firefox-esr", "/usr/bin/firefox"].find((path) => path && existsSync(path) && !isSnap(path));
 
 // Playwright sends this command for every new context, but Firefox doesn't support it yet.
 const UNKNOWN = "emulation.setMediaFeaturesOverride";
