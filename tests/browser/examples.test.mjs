@@ -1,5 +1,5 @@
 // Tests the pages in examples/, built the way a user would build them.
-import { execFileSync } from "node:child_process";
+import { execSync } from "node:child_process";
 import { mkdtempSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { homedir, tmpdir } from "node:os";
 import { delimiter, join } from "node:path";
@@ -13,7 +13,8 @@ const folder = (name) => fileURLToPath(new URL(`../../examples/${name}`, import.
 // `cargo xtask setup` installs tools here, outside the usual PATH.
 const tools = join(process.env.CARGO_HOME ?? join(homedir(), ".cargo"), "netsplit-tools", "bin");
 const env = { ...process.env, PATH: `${process.env.PATH}${delimiter}${tools}` };
-const run = (command, args, cwd) => execFileSync(command, args, { cwd, env, stdio: ["ignore", "pipe", "pipe"], encoding: "utf8" });
+// On Windows, only a shell can start npm.
+const run = (command, cwd) => execSync(command, { cwd, env, stdio: ["ignore", "pipe", "pipe"], encoding: "utf8" });
 const packed = pack();
 
 const state = (page, id) => page.evaluate((id) => document.getElementById(id).state, id);
@@ -59,8 +60,8 @@ if (THOROUGH)
     {
       before: () => {
         // Always reinstall, because the package has just been rebuilt.
-        run("npm", ["ci", "--prefer-offline", "--no-audit", "--no-fund", "--ignore-scripts"], folder("react"));
-        run("npm", ["run", "build"], folder("react"));
+        run("npm ci --prefer-offline --no-audit --no-fund --ignore-scripts", folder("react"));
+        run("npm run build", folder("react"));
       },
     },
     async ({ page }) => {
@@ -80,7 +81,7 @@ if (THOROUGH)
 if (THOROUGH)
   test("the copy command of the package replaces its own files and leaves other files alone", () => {
     const site = mkdtempSync(join(tmpdir(), "netsplit-site-"));
-    const copy = (to) => run("node", [join(packed, "copy.mjs"), to], site);
+    const copy = (to) => run(`node "${join(packed, "copy.mjs")}" ${to}`, site);
     try {
       writeFileSync(join(site, "index.html"), "theirs");
       assert.throws(() => copy("."), /has other files in it\. Name a folder of its own: npx netsplit netsplit/);
@@ -98,7 +99,7 @@ if (THOROUGH)
   exampleTest(
     "the mdBook example builds, and its element and iframe show a lab",
     "mdbook/book/majority.html",
-    { before: () => run("mdbook", ["build"], folder("mdbook")) },
+    { before: () => run("mdbook build", folder("mdbook")) },
     async ({ page }) => {
       await inView(page, "leader");
       await ask(page, "leader", "seek 1000");

@@ -1,7 +1,7 @@
 // Packages dist/ and xtask/npm/ for site authors: `netsplit-<version>.tgz` for npm, and `netsplit-<version>.zip` for copying by hand. Both go to
 // target/packages/, beside the unpacked folder.
 // Usage: node xtask/scripts/pack.mjs
-import { execFileSync } from "node:child_process";
+import { execSync } from "node:child_process";
 import { createHash } from "node:crypto";
 import { cpSync, existsSync, readFileSync, readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, posix, sep } from "node:path";
@@ -37,7 +37,8 @@ export function pack() {
   redirectLinks(repository && `${repository}/blob/v${version}`);
   const about = JSON.parse(readFileSync(join(FOLDER, "package.json"), "utf8"));
   writeFileSync(join(FOLDER, "package.json"), `${JSON.stringify({ ...about, version, repository, homepage }, null, 2)}\n`);
-  execFileSync("npm", ["pack", "--silent", "--pack-destination", OUT], { cwd: FOLDER, shell: process.platform === "win32" });
+  // On Windows, npm is a batch file, which only a shell can start.
+  execSync("npm pack --silent --pack-destination ..", { cwd: FOLDER });
 
   const name = `netsplit-${version}`;
   writeFileSync(join(OUT, `${name}.zip`), zipSync(copied(name)));
@@ -77,7 +78,7 @@ function copied(name) {
   return Object.fromEntries(paths.map((path) => [[name, ...path.split(sep)].join("/"), readFileSync(join(FOLDER, path))]));
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   pack();
   for (const file of readdirSync(OUT).filter((file) => /\.(tgz|zip)$/.test(file))) console.log(`target/packages/${file}`);
 }

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
-import { extname, join, normalize, sep } from "node:path";
+import { extname, join, resolve, sep } from "node:path";
 import { fileURLToPath } from "node:url";
 import { parseArgs } from "node:util";
 import { gzipSync } from "node:zlib";
@@ -37,11 +37,11 @@ export async function serve({ port = 0, hostPages = {}, files = {}, dist = () =>
   const server = createServer((request, response) => {
     answer(request, response, hostPages, files, dist(), policy).catch((error) => response.writeHead(500).end(String(error)));
   });
-  await new Promise((resolve, reject) => server.once("error", reject).listen(port, "127.0.0.1", resolve));
+  await new Promise((done, failed) => server.once("error", failed).listen(port, "127.0.0.1", done));
   const url = `http://127.0.0.1:${server.address().port}`;
   const close = () =>
-    new Promise((resolve) => {
-      server.close(resolve);
+    new Promise((done) => {
+      server.close(done);
       server.closeAllConnections();
     });
   return { url, close };
@@ -93,11 +93,13 @@ function fileOf(path, dist) {
 
 // Resolves a URL path within `folder`. Returns null if the path escapes the folder.
 function within(folder, path) {
-  const file = normalize(join(folder, path.endsWith("/") ? `${path}index.html` : path));
-  return file.startsWith(folder + sep) ? file : null;
+  // On Windows, `folder` can have both kinds of separator.
+  const root = resolve(folder);
+  const file = join(root, path.endsWith("/") ? `${path}index.html` : path);
+  return file.startsWith(root + sep) ? file : null;
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const { values, positionals } = parseArgs({ allowPositionals: true, options: { folder: { type: "string" } } });
   const [port = 8090, lesson] = positionals;
   const { url } = await serve({ port: Number(port), files: lesson ? { "/lesson.md": lesson } : {}, dist: () => values.folder ?? DIST });

@@ -1,7 +1,7 @@
 // Prints what a visitor downloads: node xtask/scripts/sizes.mjs dist [--all]
 // With --all, it lists every file and what each part loads.
 import { readFileSync, readdirSync } from "node:fs";
-import { join, relative } from "node:path";
+import { join, relative, sep } from "node:path";
 import { gzipSync } from "node:zlib";
 
 const LARGEST = 8;
@@ -9,10 +9,10 @@ const listsAll = process.argv.includes("--all");
 const folder = process.argv[2] ?? "dist";
 const files = readdirSync(folder, { recursive: true, withFileTypes: true })
   .filter((entry) => entry.isFile())
-  .map((entry) => join(entry.parentPath ?? entry.path, entry.name))
+  .map((entry) => join(entry.parentPath, entry.name))
   .map((path) => {
     const bytes = readFileSync(path);
-    return { path: relative(folder, path), raw: bytes.length, gzip: gzipSync(bytes, { level: 9 }).length };
+    return { path: relative(folder, path).replaceAll(sep, "/"), raw: bytes.length, gzip: gzipSync(bytes, { level: 9 }).length };
   })
   .sort((a, b) => b.gzip - a.gzip);
 
