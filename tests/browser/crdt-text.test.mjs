@@ -8,6 +8,10 @@ const later = async (page, ms) => seek(page, (await state(page)).time + ms);
 const reads = (page, name, text) => eventually(`${name} reads ${text.slice(0, 40)}`, async () => (await field(page, name).inputValue()) === text);
 const caret = (page, name) => field(page, name).evaluate((field) => [field.selectionStart, field.selectionEnd]);
 
+// On a Mac, Home and End only scroll.
+const TO_START = process.platform === "darwin" ? "Meta+ArrowUp" : "Control+Home";
+const TO_END = process.platform === "darwin" ? "Meta+ArrowDown" : "Control+End";
+
 // The lab opens on its notes panel.
 const route = "#/crdt?rate=0&catch_up=50";
 
@@ -18,10 +22,10 @@ pageTest("offline edits on two devices converge and preserve the selection", { r
   await later(page, 100);
   await reads(page, "phone", "cake");
   await press(page, "phone", "Go offline");
-  await field(page, "phone").press("End");
+  await field(page, "phone").press(TO_END);
   await field(page, "phone").pressSequentially(" 😀 tea");
   await field(page, "phone").press("Shift+ArrowLeft");
-  await field(page, "laptop").press("Home");
+  await field(page, "laptop").press(TO_START);
   await field(page, "laptop").pressSequentially("big ");
   await later(page, 200);
   await reads(page, "tablet", "big cake");
@@ -44,7 +48,7 @@ if (THOROUGH)
     await later(page, 100);
     await field(page, "laptop").pressSequentially("cakes");
     await later(page, 100);
-    await field(page, "phone").press("Home");
+    await field(page, "phone").press(TO_START);
     await field(page, "phone").pressSequentially("my ");
     await later(page, 100);
     await field(page, "laptop").press("Control+z");
@@ -68,7 +72,7 @@ if (THOROUGH)
     await field(page, "laptop").fill(text);
     await later(page, 100);
     await reads(page, "phone", text);
-    await field(page, "phone").press("Control+Home");
+    await field(page, "phone").press(TO_START);
     await field(page, "phone").pressSequentially("Nearly: ");
     await later(page, 100);
     await reads(page, "laptop", `Nearly: ${text}`);

@@ -1,7 +1,7 @@
 // Tests labs embedded in other sites against docs/embedding.md.
 import { test } from "node:test";
 import { LIMIT, QUICK, THOROUGH, assert, axe, hostTest, launch, newPage, pageTest, sample, serve } from "./support/lib.mjs";
-import { announced, boxOf, dialog, eventually, frames, freezeTime, fromMenu, seek, state, unfreezeTime } from "./support/lab.mjs";
+import { announced, boxOf, clipboard, dialog, eventually, frames, freezeTime, fromMenu, seek, state, unfreezeTime } from "./support/lab.mjs";
 
 const page10 = `<!doctype html><html lang="en"><head><title>Ten</title><meta name="viewport" content="width=device-width">
 <link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script></head><body><h1>Ten labs</h1>
@@ -855,7 +855,7 @@ if (THOROUGH)
     await form.getByRole("combobox", { name: "Theme", exact: true }).selectOption("Dark");
     assert.match(await snippet.inputValue(), /\?embed&amp;theme=dark#\/raft\?seed=7"/);
     await form.getByRole("button", { name: "Copy", exact: true }).click();
-    await eventually("the snippet is copied", async () => (await page.evaluate(() => navigator.clipboard.readText())) === (await snippet.inputValue()));
+    await eventually("the snippet is copied", async () => (await clipboard(page)) === (await snippet.inputValue()));
     // Paste the snippets into a page on another server, as an author would, and point their URLs at that server.
     const own = new URL(page.url()).origin;
     const browser = await launch();

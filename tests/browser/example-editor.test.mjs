@@ -17,7 +17,7 @@ pageTest("a lecturer sets up three logs, asks what can happen, and adds steps th
     .getByText(/^Log is 1 x, but should be [^`]+$/)
     .waitFor();
   for (const log of ["1 1 2", "1 1 2", "1 1"]) {
-    await page.keyboard.press("Control+a");
+    await page.keyboard.press("ControlOrMeta+a");
     await page.keyboard.type(`${log}\n`);
   }
   assert.deepEqual(await axe(page), []);

@@ -1,5 +1,5 @@
 import { SIZES, THOROUGH, assert, axe, pageTest } from "./support/lib.mjs";
-import { breakIt, button, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
+import { breakIt, button, clipboard, dialog, enter, eventually, frames, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 // Opens the experiments dialog, selects an experiment and returns the dialog.
@@ -23,7 +23,7 @@ function finished(open) {
 async function copied(page, open) {
   await open.getByRole("button", { name: "Copy as CSV" }).click();
   await open.getByText("Copied.").waitFor();
-  const [head, ...rows] = (await page.evaluate(() => navigator.clipboard.readText()))
+  const [head, ...rows] = (await clipboard(page))
     .trim()
     .split("\n")
     .map((line) => line.split(","));

@@ -22,7 +22,7 @@ pageTest("an edit replays the same faults to the same moment, and the link inclu
   await seek(page, 600);
   await badge(page, "4 pongs");
   await code(page).click();
-  await page.keyboard.press("Control+A");
+  await page.keyboard.press("ControlOrMeta+a");
   await page.keyboard.insertText((await text(page)).replace("+= 1", "+= 10"));
   await badge(page, "40 pongs");
   await status(page, "n3", "crashed");
@@ -70,7 +70,7 @@ pageTest("the editor supports typing, completion and leaving by keyboard, and hi
   await ran.getByRole("row", { name: "pongs 1 2" }).waitFor();
   assert.match((await page.locator(".cm-line.ran").allTextContents()).join("\n"), /^ {2}Pong\(node\) \{\n.*\n {2}\},$/);
   await code(page).click();
-  await page.keyboard.press("Control+End");
+  await page.keyboard.press("ControlOrMeta+End");
   await page.keyboard.type("const spare = (node) => node.broa");
   await page.getByRole("option", { name: /broadcast/ }).click();
   assert.match(await text(page), /const spare = \(node\) => node\.broadcast$/);

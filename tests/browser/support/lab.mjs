@@ -357,3 +357,6 @@ export const hurry = (page) =>
     globalThis.screenIsOff = false;
     return moving;
   });
+
+// Returns the clipboard's text, without the carriage returns that Windows adds.
+export const clipboard = async (page) => (await page.evaluate(() => navigator.clipboard.readText())).replaceAll("\r\n", "\n");
