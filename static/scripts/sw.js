@@ -8,8 +8,8 @@ const FILES = {};
 const PREFIX = `netsplit ${registration.scope} `;
 const NAME = PREFIX + VERSION;
 
-// Install a version completely or not at all. Each file is checked against its hash, so if a newer version is deployed during the download,
-// the install fails and the browser retries later.
+// A version is installed only once it is complete. Each file is checked against its hash, so the install fails if a newer version is deployed
+// during the download. The files that arrived stay in the cache, and the next visit fetches only the rest.
 addEventListener("install", (event) => event.waitUntil(fetchAll()));
 
 // Exercises, the playground, the log viewer and the sandbox for modules are large, so only their users cache them. `word`
@@ -48,15 +48,32 @@ async function fetchAll() {
   const cache = await caches.open(NAME);
   const used = await usedFeatures();
   const paths = Object.keys(FILES).filter((path) => !isOptional(path) || isNeededBy(used, path));
-  try {
-    // The chapters and the guides come last, so that they never compete with a lab that is still loading.
-    for (const group of [paths.filter((path) => !isReading(path)), paths.filter(isReading)]) {
-      await Promise.all(group.map((path) => fetchInto(cache, path)));
-    }
-  } catch (error) {
-    await caches.delete(NAME);
-    throw error;
+  // The chapters and the guides come last, so that they never compete with a lab that is still loading.
+  for (const group of [paths.filter((path) => !isReading(path)), paths.filter(isReading)]) {
+    await Promise.all(group.map((path) => fetchPatiently(cache, path)));
   }
+}
+
+// The pause before each further attempt, in ms. Among hundreds of requests, one often fails on a poor connection.
+const PAUSES = [500, 2_000, 8_000];
+
+/** @param {number} ms */
+const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
+
+/**
+ * @param {Cache} cache
+ * @param {string} path
+ */
+async function fetchPatiently(cache, path) {
+  if (await cache.match(path, { ignoreVary: true })) return;
+  for (const pause of PAUSES) {
+    try {
+      return await fetchInto(cache, path);
+    } catch {
+      await sleep(pause);
+    }
+  }
+  return fetchInto(cache, path);
 }
 
 /**
@@ -137,7 +154,7 @@ async function takeOver(port, patience) {
   let alone = await isAlone();
   port.postMessage(alone);
   for (const end = Date.now() + patience; !alone && Date.now() < end; alone = await isAlone()) {
-    await new Promise((resolve) => setTimeout(resolve, 100));
+    await sleep(100);
   }
   if (alone) await skipWaiting();
 }

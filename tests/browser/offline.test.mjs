@@ -3,7 +3,7 @@ import { createHash } from "node:crypto";
 import { cpSync, existsSync, mkdtempSync, readFileSync, readdirSync, renameSync, writeFileSync } from "node:fs";
 import { after, test } from "node:test";
 import { tmpdir } from "node:os";
-import { join } from "node:path";
+import { join, relative, sep } from "node:path";
 import { LIMIT, SUB_PATH, THOROUGH, assert, cannot, launch, newPage, open, ready, sample, serve } from "./support/lib.mjs";
 import { DIST } from "../../xtask/scripts/server.mjs";
 import { button, eventually, go, lab } from "./support/lab.mjs";
@@ -14,12 +14,12 @@ const built = existsSync(join(DIST, "sw.js"));
 let browser;
 after(async () => (await browser)?.close());
 
-// Defines a test with its own server, which the test can shut down.
+// Defines a test with its own server, which the test can shut down. Takes the options of `newPage`, and the `files` of `serve`.
 function offlineTest(name, options, body) {
   const missing = built ? undefined : "dist/ has no service worker: cargo xtask build";
   test(name, { timeout: LIMIT, skip: missing ?? cannot(options) }, async () => {
     let folder = DIST;
-    const server = await serve({ dist: () => folder });
+    const server = await serve({ dist: () => folder, files: options.files });
     browser ??= launch();
     const base = server.url + (options.base ?? "/");
     // Reduced motion pauses the home page's demo, which would otherwise play throughout the long waits.
@@ -62,10 +62,23 @@ const missingFromCore = (page) =>
     return paths.filter((_, index) => !found[index]);
   });
 
+// Returns `files` for a server that counts the requests for `path` in `count`, and fails the first `failures` of them.
+function unreliable(path, failures) {
+  return {
+    count: 0,
+    failures,
+    get [path]() {
+      return this.count++ < this.failures ? join(DIST, "missing") : undefined;
+    },
+  };
+}
+
 // Serve from a sub-path, which is the harder case.
-offlineTest("after one visit, labs, a lesson, Set up and the export dialog work offline", { base: SUB_PATH }, async ({ context, page, server, base }) => {
+const hiccup = { base: SUB_PATH, files: unreliable(`${SUB_PATH}print.css`, 1) };
+offlineTest("after one visit with a failed request, labs, a lesson, Set up and Export work offline", hiccup, async ({ context, page, server, base }) => {
   await open(page, base);
   await kept(page);
+  assert.equal(hiccup.files.count, 2);
   assert.deepEqual(await missingFromCore(page), []);
   await server.close();
   await context.setOffline(true);
@@ -211,7 +224,7 @@ function release(from) {
   const list = readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile() && entry.name !== "sw.js")
     .map((entry) => join(entry.parentPath, entry.name))
-    .map((path) => [path.slice(folder.length + 1), `sha256-${createHash("sha256").update(readFileSync(path)).digest("base64")}`])
+    .map((path) => [relative(folder, path).replaceAll(sep, "/"), `sha256-${createHash("sha256").update(readFileSync(path)).digest("base64")}`])
     .map(([path, hash]) => [path === "index.html" ? "./" : path, hash]);
   writeFileSync(join(folder, "sw.js"), worker.replace(/const FILES = {[^}]*};/, `const FILES = ${JSON.stringify(Object.fromEntries(list))};`));
   return { folder, version: fresh };
@@ -307,7 +320,23 @@ if (THOROUGH)
     });
     assert.equal(await offline(page), first);
     assert.equal(await page.getByText("A new version is ready.").count(), 0);
-    await eventually("what there was of it is thrown away", async () => (await caches(page)).length === 1);
+    const stored = ([name, path]) => globalThis.caches.open(name).then(async (cache) => Boolean(await cache.match(path)));
+    const unfinished = (await caches(page)).find((name) => name.endsWith(half.version));
+    assert.equal(await page.evaluate(stored, [unfinished, style]), false);
+  });
+
+const outage = unreliable("/guides/index.html", Infinity);
+if (THOROUGH)
+  offlineTest("after a failed install, the next visit fetches only the missing files", { files: outage }, async ({ page, base }) => {
+    await open(page, base);
+    const isRegistered = () => page.evaluate(async () => Boolean(await navigator.serviceWorker.getRegistration()));
+    await eventually("the install fails", async () => outage.count > 0 && !(await isRegistered()));
+    outage.failures = 0;
+    // From now on, the install would fail if it asked for this file again.
+    outage["/print.css"] = join(DIST, "missing");
+    await page.reload();
+    await kept(page);
+    assert.deepEqual(await missingFromCore(page), []);
   });
 
 if (THOROUGH)
