@@ -196,7 +196,8 @@ jobs:
       - name: Create the release, and have the website deployed with it
         # GitHub Pages accepts deployments only from `main`.
         run: |
-          gh release create "$GITHUB_REF_NAME" netsplit-* SHA256SUMS --notes-file notes.md
+          case "$GITHUB_REF_NAME" in *-*) prerelease=true ;; *) prerelease=false ;; esac
+          gh release create "$GITHUB_REF_NAME" netsplit-* SHA256SUMS --notes-file notes.md --prerelease="$prerelease"
           gh workflow run site.yml --ref main
         env:
           GH_REPO: ${{ github.repository }}

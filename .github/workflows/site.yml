@@ -22,22 +22,38 @@ jobs:
       pages: read
     outputs:
       site: ${{ steps.ask.outputs.site }}
-      release: ${{ steps.ask.outputs.release }}
+      tags: ${{ steps.releases.outputs.tags }}
+      latest: ${{ steps.releases.outputs.latest }}
+    env:
+      GH_TOKEN: ${{ github.token }}
+    defaults:
+      run:
+        # Unlike the default, this also fails a step if the first command of a pipe fails.
+        shell: bash
     steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-node@v7
+        with:
+          node-version: 26
       - id: ask
-        name: Ask GitHub for the site's address and the latest release
+        name: Ask GitHub for the site's address
+        # The first push comes before anybody can switch on Pages, so that isn't a failure.
         run: |
-          if ! site="$(gh api "repos/$GH_REPO/pages" --jq .html_url)"; then
-            echo "::error::Choose GitHub Actions under Settings → Pages → Source, and run this workflow again."
+          if site="$(gh api "repos/$GH_REPO/pages" --jq .html_url 2> error.txt)"; then
+            echo "site=$site" >> "$GITHUB_OUTPUT"
+          elif grep --quiet 'HTTP 404' error.txt; then
+            echo "::notice::To publish the site, choose GitHub Actions under Settings → Pages → Source, and run this workflow again."
+          else
+            cat error.txt
             exit 1
           fi
-          release="$(gh release list --exclude-drafts --exclude-pre-releases --json tagName --jq '[.[].tagName | select(startswith("v"))][0] // ""')"
-          printf 'site=%s\nrelease=%s\n' "$site" "$release" >> "$GITHUB_OUTPUT"
-        env:
-          GH_TOKEN: ${{ github.token }}
+      - id: releases
+        name: Choose the releases that the site serves
+        run: gh api --paginate --slurp "repos/$GH_REPO/releases" | node xtask/scripts/releases.mjs >> "$GITHUB_OUTPUT"
 
   build:
     needs: address
+    if: needs.address.outputs.site != ''
     runs-on: ubuntu-latest
     # Debian has Chromium as a package. The version must match rust-toolchain.toml.
     container: rust:1.100.1-trixie
@@ -55,7 +71,7 @@ jobs:
       - run: cargo xtask site
         env:
           NETSPLIT_SITE: ${{ needs.address.outputs.site }}
-          NETSPLIT_RELEASE: ${{ needs.address.outputs.release }}
+          NETSPLIT_RELEASE: ${{ needs.address.outputs.latest }}
           NETSPLIT_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
       - uses: actions/upload-artifact@v7
         with:
@@ -64,7 +80,7 @@ jobs:
           if-no-files-found: error
 
   deploy:
-    needs: build
+    needs: [address, build]
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -81,13 +97,13 @@ jobs:
       # A deployment replaces the whole website, so each one unpacks all the releases again.
       - name: Put each release in a folder of its own
         run: |
-          tags="$(gh release list --exclude-drafts --limit 1000 --json tagName --jq '.[].tagName | select(startswith("v"))')"
-          for tag in $tags; do
+          for tag in $TAGS; do
             gh release download "$tag" --pattern netsplit-site.tar.gz --clobber
             mkdir "site/$tag"
             tar xzf netsplit-site.tar.gz -C "site/$tag"
           done
         env:
+          TAGS: ${{ needs.address.outputs.tags }}
           GH_TOKEN: ${{ github.token }}
       - uses: actions/upload-pages-artifact@v5
         with:
