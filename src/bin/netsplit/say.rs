@@ -3,7 +3,7 @@
 use std::fmt::{Display, Write as _};
 use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
-use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::atomic::{AtomicUsize, Ordering};
 
 /// The exit code that a shell reports for a program killed by a broken pipe: 128 plus the number of
 /// `SIGPIPE`.
@@ -44,19 +44,21 @@ fn escaped(text: &str) -> String {
     out
 }
 
-static HAS_STATUS: AtomicBool = AtomicBool::new(false);
-
-/// Moves a terminal's cursor to the start of the line, and erases the line.
-const ERASE_LINE: &str = "\r\x1b[K";
+/// How many characters the terminal's status line has.
+static STATUS_WIDTH: AtomicUsize = AtomicUsize::new(0);
 
 /// Shows a line on a terminal until the next message replaces it.
 pub fn status(line: impl Display) {
-    HAS_STATUS.store(true, Ordering::Relaxed);
-    let _ = write!(io::stderr(), "{ERASE_LINE}{}", escaped(&line.to_string()));
+    let line = escaped(&line.to_string());
+    let width = line.chars().count();
+    let left_over = STATUS_WIDTH.swap(width, Ordering::Relaxed).saturating_sub(width);
+    // Spaces erase the old line, because Windows's older console would print an escape sequence as text.
+    let _ = write!(io::stderr(), "\r{line}{}", " ".repeat(left_over));
 }
 
 pub fn clear_status() {
-    if HAS_STATUS.swap(false, Ordering::Relaxed) {
-        let _ = write!(io::stderr(), "{ERASE_LINE}");
+    if STATUS_WIDTH.load(Ordering::Relaxed) > 0 {
+        status("");
+        let _ = write!(io::stderr(), "\r");
     }
 }
