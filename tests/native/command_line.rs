@@ -1,7 +1,6 @@
 //! Tests for behaviour that all commands share: they speak the chosen language, and stop cleanly when interrupted.
 
-use std::io::{BufRead, BufReader};
-use std::process::{Command, Output, Stdio};
+use std::process::{Command, Output};
 
 const NETSPLIT: &str = env!("CARGO_BIN_EXE_netsplit");
 
@@ -96,6 +95,8 @@ fn a_command_that_needs_another_setting_is_listed_with_it() {
 /// Waits for a command's first progress report, and then interrupts it. Returns its output and the rest of its standard error.
 #[cfg(unix)]
 fn interrupted(arguments: &str, activity: &str) -> (String, String) {
+    use std::io::{BufRead, BufReader};
+    use std::process::Stdio;
     let mut command = Command::new(NETSPLIT);
     command.args(arguments.split(' ')).stdout(Stdio::piped()).stderr(Stdio::piped());
     let mut child = command.spawn().expect("the program was built");
