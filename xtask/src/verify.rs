@@ -21,8 +21,9 @@ const RAFT_RS: &str = "--manifest-path=examples/raft-rs/Cargo.toml";
 const TEST: [&str; 3] = ["test", "--locked", "--no-fail-fast"];
 /// Adds the extras and xtask to the core.
 const EVERYTHING: [&str; 2] = ["--workspace", "--features=extras"];
-/// Adds the page, which also compiles natively, to the command line.
-const PAGE: &str = "--features=web,code-splitting";
+/// The page, and the crates that have code which only the browser runs.
+const BROWSER_PACKAGES: [&str; 4] =
+    ["netsplit", "netsplit-catalogue", "netsplit-playground", "netsplit-wasi"];
 
 /// `cargo xtask test [OPTIONS]`
 pub fn test(options: &[&str]) -> Outcome {
@@ -137,10 +138,10 @@ fn thorough_tier() -> Outcome<String> {
 fn weekly_checks() -> Outcome {
     let second_opinion = ["--features=second-opinion", "--test=stateright", "--test=automerge"];
     step("second opinion", test_everything(&second_opinion)?)?;
-    step("lints without the extras", clippy(&[PAGE]))?;
-    step("lints with all features", clippy(&["--all-features"]))?;
+    rust_lints("without the extras", "")?;
+    step("lints with all features", clippy(&["--workspace", "--all-targets", "--all-features"]))?;
     for extra in ["logs", "playground", "practice", "programs", "raster"] {
-        step(&format!("lints with only {extra}"), clippy(&[PAGE, "--features", extra]))?;
+        rust_lints(&format!("with only {extra}"), extra)?;
     }
     step("format of examples/raft-rs", cargo(&["fmt", "--check", RAFT_RS]))?;
     // Not `--locked`: the example's lock file also lists our crates' dependencies, and must follow them.
@@ -202,13 +203,26 @@ fn lints() -> Outcome {
     for config in ["static/tsconfig.json", "static/tsconfig.workers.json", "xtask/scripts/tsconfig.json"] {
         step(&format!("types of JavaScript ({config})"), tools::typescript(config)?)?;
     }
-    tools::clippy()?;
-    step("lints", clippy(&[PAGE, "--features=extras"]))
+    rust_lints("with the extras", "extras")
 }
 
-fn clippy(features: &[&str]) -> Command {
-    let mut clippy = cargo(&["clippy", "--locked", "--workspace", "--all-targets"]);
-    clippy.args(features).args(["--", "-D", "warnings"]);
+/// Runs Clippy on the native code, and then on the browser's. The page has no unit tests, so the first run leaves it out.
+fn rust_lints(which: &str, features: &str) -> Outcome {
+    tools::clippy()?;
+    tools::wasm_target()?;
+    step(&format!("lints {which}"), clippy(&["--workspace", "--all-targets", "--features", features]))?;
+    let mut page = vec!["--target", tools::WASM_TARGET, "--no-deps", "--no-default-features"];
+    page.extend(["--features=web,code-splitting", "--features", features]);
+    page.extend(BROWSER_PACKAGES.into_iter().flat_map(|package| ["--package", package]));
+    // The development build has already compiled the page's macros there.
+    page.extend(["--target-dir=target", "--profile=serve"]);
+    step(&format!("the page's lints {which}"), clippy(&page))
+}
+
+/// Clippy gives way to the published build, which the browser tests wait for.
+fn clippy(options: &[&str]) -> Command {
+    let mut clippy = tools::cargo_when_idle(&["clippy", "--locked"]);
+    clippy.args(options).args(["--", "-D", "warnings"]);
     clippy
 }
 
