@@ -91,6 +91,8 @@ pub struct Assumptions<'a> {
     pub(crate) setting: &'a dyn Fn(&str) -> Option<(&'static Param, i64)>,
     pub(crate) properties: Option<&'static [usize]>,
     pub(crate) risks: Vec<Risk>,
+    /// The keys of the rules that get no blame for being off.
+    pub(crate) ignored_rules: Vec<&'static str>,
 }
 
 impl Assumptions<'_> {
@@ -126,6 +128,11 @@ impl Assumptions<'_> {
             _ => Cause::Settings(settings),
         };
         self.risks.push(Risk { id: keys[0], properties: Some(properties), cause, is_lasting: true });
+    }
+
+    /// Keeps a rule from being blamed for being off, because the product that the run follows has no such rule.
+    pub fn ignore_rule(&mut self, key: &'static str) {
+        self.ignored_rules.push(key);
     }
 
     /// States assumptions that only these properties need, so that they aren't blamed for other violations.

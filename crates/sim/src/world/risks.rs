@@ -71,10 +71,13 @@ impl Engine {
             setting: &|key| self.params().find(|param| param.key == key).zip(self.setting(key)),
             properties: None,
             risks: Vec::new(),
+            ignored_rules: Vec::new(),
         };
         self.protocol.check_assumptions(&mut run);
         for rule in self.params().filter(|param| param.rule && self.setting(param.key) == Some(0)) {
-            run.add(rule.key, Cause::RuleOff(rule), true);
+            if !run.ignored_rules.contains(&rule.key) {
+                run.add(rule.key, Cause::RuleOff(rule), true);
+            }
         }
         run.risks
     }
