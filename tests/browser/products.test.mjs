@@ -11,11 +11,20 @@ pageTest("a product opens from the home page with its table, and says what it fo
   const settings = await tab(page, "Settings");
   assert.ok(await settings.getByRole("switch", { name: "Pre-vote" }).isChecked());
   await settings.getByText("--pre-vote").waitFor();
+  assert.equal(
+    await settings
+      .getByLabel(/^Reads/)
+      .locator("option")
+      .count(),
+    2,
+  );
+  assert.equal(await settings.getByLabel(/^Clock drift bound/).count(), 0);
   const guide = await settings.getByRole("link", { name: "All known differences" }).evaluate((link) => link.href);
   assert.ok((await fetch(guide)).ok, guide);
 
   await settings.getByLabel(/^Product/).selectOption("none");
   await settings.getByText("--pre-vote").waitFor({ state: "detached" });
+  await settings.getByLabel(/^Clock drift bound/).waitFor();
   assert.ok(!(await settings.getByRole("switch", { name: "Pre-vote" }).isChecked()));
 });
 

@@ -77,13 +77,14 @@ fn about(lab: &LabText) -> String {
 fn product(product: &Product) -> String {
     format!(
         "Some(&kit::Product {{ name: {}, version: {}, is_recorded: {}, defaults: {}, timeouts: {}, names: {}, \
-         omissions: {}, caveat: {} }})",
+         lacks: {}, omissions: {}, caveat: {} }})",
         text(&product.name),
         text(&product.version),
         product.is_recorded,
         settings(&product.defaults),
         settings(&product.timeouts),
         settings(&product.names),
+        list(product.lacks.value.split_whitespace().map(|key| format!("{key:?}"))),
         text(&product.omissions),
         text(&product.caveat),
     )

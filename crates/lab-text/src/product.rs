@@ -11,6 +11,7 @@ pub struct Product {
     pub defaults: Vec<Setting>,
     pub timeouts: Vec<Setting>,
     pub names: Vec<Setting>,
+    pub lacks: Text,
     pub omissions: Text,
     pub caveat: Text,
 }
@@ -18,7 +19,7 @@ pub struct Product {
 /// Returns `None` if the file is missing.
 pub(crate) fn product(document: &Document) -> Result<Option<Product>, Problem> {
     let Some(top) = document.sections.first() else { return Ok(None) };
-    top.allow_keys(&["version", "checked-against", "defaults", "timeouts", "names", "caveat"])?;
+    top.allow_keys(&["version", "checked-against", "defaults", "timeouts", "names", "lacks", "caveat"])?;
     Ok(Some(Product {
         name: top.heading.clone(),
         version: top.required("version")?,
@@ -26,6 +27,7 @@ pub(crate) fn product(document: &Document) -> Result<Option<Product>, Problem> {
         defaults: Setting::list(top.field("defaults"))?,
         timeouts: Setting::list(top.field("timeouts"))?,
         names: Setting::list(top.field("names"))?,
+        lacks: top.field_or_empty("lacks"),
         omissions: top.prose()?,
         caveat: top.field_or_empty("caveat"),
     }))

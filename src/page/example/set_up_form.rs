@@ -9,6 +9,7 @@ use netsplit_draw::class::class;
 use netsplit_draw::numbers::capital;
 use netsplit_draw::stage::primitives::shape::tone_class;
 use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_engine::scenario::given_names::renaming;
 use netsplit_kit::starting_values;
 use netsplit_lessons::example::NodeForm;
@@ -44,7 +45,7 @@ impl ExampleEditor {
         let forms = Forms { set_up, nodes: &nodes, booted, player, send };
         let tables = tables(&nodes);
         let is_structural = |param: &Param| set_up.structural.iter().any(|other| other.key == param.key);
-        let others = self.lab.params().filter(|param| !is_structural(param));
+        let others = offered_params(&player.timeline).filter(|param| !is_structural(param));
         let screen = set_up.screen.as_ref().map(|screen| Value::Time(screen.at).display_text(&[]));
         html! {
             <section class="set-up" id={SECTION_ID} tabindex="-1" aria-label={t!("Set up")} onkeydown={self.undo_key()}>

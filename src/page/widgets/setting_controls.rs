@@ -2,6 +2,7 @@
 
 use netsplit_draw::class::class;
 use netsplit_draw::numbers::capital;
+use netsplit_kit::lab::Product;
 use netsplit_sim::{Label, Param, Unit, choice_name_to_id};
 use netsplit_text::{marked, tr, unmarked};
 use web_sys::{HtmlInputElement, HtmlSelectElement};
@@ -12,13 +13,19 @@ use yew::prelude::*;
 pub struct Remarks {
     /// Appears beside the label.
     pub tag: Option<&'static str>,
-    /// The setting's name in the product that the run follows.
-    pub product_name: Option<&'static str>,
+    /// The product that the run follows. It can have its own name for the setting, and fewer choices.
+    pub product: Option<&'static Product>,
 }
 
 impl Remarks {
-    fn product_name_view(self) -> Option<Html> {
-        self.product_name.map(|name| html! { <code class="product-name">{ name }</code> })
+    fn product_name_view(self, param: &Param) -> Option<Html> {
+        let name = self.product?.name_for(param.key)?;
+        Some(html! { <code class="product-name">{ name }</code> })
+    }
+
+    fn offers_choice(self, param: &Param, value: &str) -> bool {
+        let choice = format!("{}={value}", param.key);
+        self.product.is_none_or(|product| !product.lacks.contains(&choice.as_str()))
     }
 }
 
@@ -52,7 +59,7 @@ pub fn setting_slider_view(
                     max={param.max.to_string()} value={shown.clone()} {onchange} />
                 <output class="num">{ shown }</output>
             </span>
-            <p class="hint" id={hint}>{ remarks.product_name_view() }{ tr(param.about) }</p>
+            <p class="hint" id={hint}>{ remarks.product_name_view(param) }{ tr(param.about) }</p>
         </div>
     }
 }
@@ -92,9 +99,11 @@ pub fn setting_control_view(
             let option = |label: &Label| {
                 let value = choice_name_to_id(label.id());
                 let selected = value == holds;
-                html! { <option key={label.id()} {value} {selected}>{ label.text() }</option> }
+                let is_offered = selected || remarks.offers_choice(param, &value);
+                is_offered
+                    .then(|| html! { <option key={label.id()} {value} {selected}>{ label.text() }</option> })
             };
-            html! { <select class="field" id={id.clone()} aria-describedby={hint.clone()} {onchange}>{ for choices.iter().map(option) }</select> }
+            html! { <select class="field" id={id.clone()} aria-describedby={hint.clone()} {onchange}>{ for choices.iter().filter_map(option) }</select> }
         }
         unit => {
             let value = marked(holds);
@@ -117,7 +126,7 @@ pub fn setting_control_view(
         <div key={param.key} class={class!("control", (param.unit == Unit::Switch).then_some("switch"), broken.then_some("broken"))}>
             <label for={id}>{ tr(param.label) }{ for remarks.tag.map(|tag| html! { <span class="tag">{ tag }</span> }) }</label>
             { control }
-            <p class="hint" id={hint}>{ remarks.product_name_view() }{ tr(param.about) }{ range }</p>
+            <p class="hint" id={hint}>{ remarks.product_name_view(param) }{ tr(param.about) }{ range }</p>
         </div>
     }
 }

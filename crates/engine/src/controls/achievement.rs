@@ -1,6 +1,7 @@
 //! Shareable summaries of the user's achievement: the property broken, the rules turned off and the number of
 //! actions.
 
+use crate::player::queries::offered_params;
 use crate::player::{Player, queries};
 use crate::scenario::verdict::property_name;
 use netsplit_kit::lab::Aim;
@@ -31,8 +32,8 @@ pub fn describe_achievement(player: &Player) -> Option<String> {
 }
 
 fn describe_broken_property(player: &Player, property: &str, actions: usize) -> String {
-    let off =
-        player.lab().params().filter(|param| param.rule && player.world().setting(param.key) == Some(0));
+    let off = offered_params(&player.timeline)
+        .filter(|param| param.rule && player.world().setting(param.key) == Some(0));
     let off = off.map(|param| t!("“{rule}”", rule = tr(param.label)));
     let off = off.reduce(|rules, next| t!("{rules} and {next}", rules, next));
     let lab = tr(player.lab().about.title);

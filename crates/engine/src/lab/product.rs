@@ -13,6 +13,12 @@ impl Lab {
         (is_chosen || !has_choice).then_some(product)
     }
 
+    /// Whether a parameter belongs to a run with these settings. One that its product lacks does only if it is set.
+    pub fn offers(&self, key: &str, settings: &Settings) -> bool {
+        settings.get(key).is_some()
+            || self.product(settings).is_none_or(|product| !product.lacks.contains(&key))
+    }
+
     /// Returns the value that a parameter has unless it is set: the product's default, or else the lab's.
     pub fn default_of(&self, param: &Param, settings: &Settings) -> i64 {
         let defaults = self.product(settings).map_or_default(|product| product.defaults);

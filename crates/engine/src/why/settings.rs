@@ -8,7 +8,8 @@ use netsplit_sim::{Cause, Param, Sim, Verdict};
 /// that gives a guarantee up.
 pub fn risky(setup: &Setup, start: &dyn Sim) -> Vec<SettingChanges> {
     let mut found = Vec::new();
-    for param in setup.lab.params().filter(|param| param.rule || matches!(param.key, "loss" | "duplicate")) {
+    let offered = setup.lab.params().filter(|param| setup.lab.offers(param.key, &setup.settings));
+    for param in offered.filter(|param| param.rule || matches!(param.key, "loss" | "duplicate")) {
         let sound = i64::from(param.rule);
         let instead = vec![(param.key.to_owned(), sound)];
         if start.setting(param.key) != Some(sound) && build_with(setup, start, &instead).is_some() {

@@ -16,6 +16,8 @@ pub struct Product {
     pub timeouts: WrittenSettings,
     /// The product's own names for the lab's parameters.
     pub names: WrittenSettings,
+    /// The lab's parameters and choices that the product doesn't have, such as `siblings` or `reads=lease`.
+    pub lacks: &'static [&'static str],
     /// What the lab leaves out or simplifies in every run.
     pub omissions: &'static str,
     /// What a reader of the table of failures must know, if anything.

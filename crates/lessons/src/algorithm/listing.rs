@@ -2,6 +2,7 @@
 
 use super::{has_run, is_rule_off, is_struck_out, settings_of};
 use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_lesson_format::algorithm::{
     Algorithm, Line, LineKind, Presence, SettingLookup, Span, TRANSLATION_CONTEXT, spans,
 };
@@ -50,6 +51,7 @@ pub fn listing(
     let setting = settings_of(player.lab(), player.world());
     let mut sections = Vec::new();
     let mut switches = Vec::new();
+    let offered: Vec<&str> = offered_params(&player.timeline).map(|param| param.key).collect();
     for (index, line) in algorithm.shown(&setting) {
         if let LineKind::Heading { is_folded } = line.kind {
             sections.push(Section { title: translated(line), is_folded, rows: Vec::new() });
@@ -62,7 +64,7 @@ pub fn listing(
             let words = words_of(line, &values.collect::<Vec<_>>(), &setting);
             let is_body_skipped =
                 execution.is_some_and(|execution| skips_body(algorithm, index, execution, &setting));
-            let switch = line.rule.filter(|rule| !switches.contains(rule));
+            let switch = line.rule.filter(|rule| offered.contains(rule) && !switches.contains(rule));
             switches.extend(switch);
             section.rows.push(Row { index, words, has_run: execution.is_some(), is_body_skipped, switch });
         }

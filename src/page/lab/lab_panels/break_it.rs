@@ -7,6 +7,7 @@ use crate::page::widgets::icons::{self, icon};
 use crate::platform::saved_file;
 use netsplit_engine::controls::{Dialog, Msg};
 use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_kit::lab::Comparison;
 use netsplit_sim::{Param, PropertyStatus};
 use netsplit_text::{t, tn, tr};
@@ -28,7 +29,7 @@ pub fn table_button_view(is_open: bool, dispatch: &Callback<Msg>) -> Html {
 }
 
 pub fn rules_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
-    let rules: Vec<&'static Param> = player.lab().params().filter(|param| param.rule).collect();
+    let rules: Vec<&'static Param> = offered_params(&player.timeline).filter(|param| param.rule).collect();
     if rules.is_empty() {
         return Html::default();
     }

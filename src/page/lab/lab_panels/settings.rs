@@ -7,6 +7,7 @@ use crate::platform::saved_file;
 use netsplit_engine::controls::Msg;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_kit::lab::Product;
 use netsplit_sim::{Input, Param};
 use netsplit_text::{t, tr};
@@ -29,7 +30,7 @@ pub fn settings_view(player: &Player, dispatch: &Callback<Msg>) -> Html {
         <>
             <section class="sect" aria-label={t!("Settings")}>
                 { seed_control(player.current_branch().setup.seed, dispatch) }
-                { for lab.params().filter(|param| !param.rule).map(|param| param_view(param, player, dispatch)) }
+                { for offered_params(&player.timeline).filter(|param| !param.rule).map(|param| param_view(param, player, dispatch)) }
             </section>
             { product(player).map(product_view) }
             if lab.capabilities.is_listed && !lab.about.source.is_empty() { { about_view(lab) } }
@@ -42,8 +43,7 @@ pub fn param_view(param: &'static Param, player: &Player, dispatch: &Callback<Ms
     let value = player.world().setting(param.key).unwrap_or(param.default);
     let tag = (!param.live).then(|| t!("restarts run"));
     let change = dispatch.reform(move |text: String| change(param, &text));
-    let remarks =
-        Remarks { tag, product_name: product(player).and_then(|product| product.name_for(param.key)) };
+    let remarks = Remarks { tag, product: product(player) };
     if should_use_slider(param) {
         return setting_slider_view(param, value, remarks, &change);
     }

@@ -9,6 +9,7 @@ use netsplit_catalogue::lazy::LoadError;
 use netsplit_engine::controls::{ComparisonTarget, Msg, PlayerHandle};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_sim::{Param, SortedMap};
 use netsplit_text::{t, tr};
 use web_sys::HtmlSelectElement;
@@ -154,7 +155,10 @@ fn settings(
         let remarks = Remarks { tag: (value != usual).then(|| t!("changed")), ..Remarks::default() };
         setting_control_view("right", param, param.format_plain(value), remarks, &change)
     };
-    let (rules, dials): (Vec<_>, Vec<_>) = lab.params().partition(|param| param.rule);
+    let is_same_lab = lab.about.id == player.lab().about.id;
+    let params: Vec<_> =
+        if is_same_lab { offered_params(&player.timeline).collect() } else { lab.params().collect() };
+    let (rules, dials): (Vec<_>, Vec<_>) = params.into_iter().partition(|param| param.rule);
     html! {
         <>
             <fieldset><legend>{ t!("Rules (right side)") }</legend>{ for rules.iter().map(shown) }</fieldset>

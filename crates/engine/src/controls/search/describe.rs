@@ -24,6 +24,7 @@ pub fn format_approximate_count(count: u64) -> String {
 pub fn describe_searched_run(lab: &Lab, run: &Scenario, request: &SearchRequest) -> String {
     let settings = run.settings_at(run.shown);
     let off = lab.params().filter(|param| param.rule && lab.value_of(param, &settings) == 0);
+    let off = off.filter(|param| lab.offers(param.key, &settings));
     let off: Vec<String> = off.map(|param| t!("“{rule}”", rule = tr(param.label))).collect();
     let rules = match &off[..] {
         [] => None,

@@ -7,6 +7,7 @@ mod goal;
 mod healing;
 mod marks;
 mod nodes;
+mod params;
 mod pseudocode;
 mod share;
 mod so_far;
@@ -21,6 +22,7 @@ pub(super) use goal::{is_in_challenge_prologue, next_goal_instant};
 pub use healing::{inputs_that_heal, scenario_without_injected_faults};
 pub use marks::{TimelineMark, timeline_marks};
 pub use nodes::{adjust_cut, adjusted, is_on_stage, nodes_on_stage};
+pub use params::offered_params;
 pub use pseudocode::{
     execution_of, executions, is_guided, is_slow_to_replay, next_execution, world_after_event,
 };
