@@ -32,8 +32,8 @@ pageTest("a stale read is reported and violates linearizability, and is gone wit
   // Replay from 300 ms with a larger read quorum.
   await seek(page, 300);
   await tab(page, "Settings");
-  await slider(page, "R: read quorum").fill("3");
-  await eventually("R is 3", async () => (await slider(page, "R: read quorum").inputValue()) === "3");
+  await slider(page, "R: replies per read").fill("3");
+  await eventually("R is 3", async () => (await slider(page, "R: replies per read").inputValue()) === "3");
   await seek(page, 1_400);
   assert.doesNotMatch(await (await tab(page, "Story")).innerText(), STALE);
 });
@@ -42,13 +42,13 @@ pageTest("R and W can change during a run, and an N below W is rejected", { rout
   await seek(page, 500);
   await tab(page, "Settings");
   for (const [name, value] of [
-    ["W: write quorum", "3"],
-    ["R: read quorum", "1"],
+    ["W: replies per write", "3"],
+    ["R: replies per read", "1"],
   ]) {
     await slider(page, name).fill(value);
     await eventually(name, async () => (await slider(page, name).inputValue()) === value);
   }
-  await (await tab(page, "Story")).getByText(/W: write quorum.* is now 3\./).waitFor();
+  await (await tab(page, "Story")).getByText(/W: replies per write.* is now 3\./).waitFor();
   await tab(page, "Settings");
   await slider(page, "N: replicas per key").fill("2");
   await alert(page)

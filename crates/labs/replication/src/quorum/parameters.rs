@@ -19,9 +19,9 @@ netsplit_sim::config! {
             "Makes the lab follow a real product and use its defaults. You can still change any setting.";
         n: u64 = 3, 1..=8, Unit::Count, live, "N: replicas per key",
             "Number of replicas of each key.";
-        r: u64 = 2, 1..=8, Unit::Count, live, "R: read quorum",
+        r: u64 = 2, 1..=8, Unit::Count, live, "R: replies per read",
             "How many replicas must reply before a read returns.";
-        w: u64 = 2, 1..=8, Unit::Count, live, "W: write quorum",
+        w: u64 = 2, 1..=8, Unit::Count, live, "W: replies per write",
             "How many replicas must acknowledge a write before it succeeds.";
         read_level: ConsistencyLevel = ConsistencyLevel::Count, live, "Read consistency level",
             "Replaces R. QUORUM is a majority of all replicas, and LOCAL_QUORUM a majority of those in the \
@@ -57,12 +57,11 @@ netsplit_sim::config! {
             "Latencies between nodes: from the network settings, or modelled on production systems at \
              LinkedIn with SSDs or with hard disks (Bailis et al. 2012).";
         patience: u64 = 100_000, 1_000..=600_000_000, Unit::Ms, live, "Coordinator timeout",
-            "How long a coordinator waits for a node before it asks the next one on the ring to stand in. \
-             A sloppy quorum fails only when no node is left to ask; a strict one fails after twice this \
-             time.";
+            "How long a coordinator waits for a node. A request with too few replies fails after twice this time, \
+             unless another node can stand in.";
         client_timeout: u64 = 500_000, 10_000..=1_800_000_000, Unit::Ms, live, "Client timeout",
-            "How long a client waits for a coordinator before it tries another or gives up. In a sloppy \
-             quorum, each round of stand-ins adds one coordinator timeout, so allow for several.";
+            "How long a client waits for a coordinator before it tries another or gives up. Allow for \
+             several coordinator timeouts.";
         handoff_every: u64 = 500_000, 10_000..=2_000_000, Unit::Ms, live, "Time between handoffs",
             "Time between a node's attempts to hand over the hints that it keeps.";
         compare_every: u64 = 1_000_000, 10_000..=1_000_000, Unit::Ms, live, "Time between tree comparisons",
@@ -109,7 +108,7 @@ fn conflict(config: &Config) -> Option<String> {
     let (name, size) = quorums.into_iter().find(|(_, size)| *size > config.n)?;
     let n = config.n;
     Some(t!(
-        "a quorum can't be larger than the number of replicas: {name} = {size}, but n = {n}",
+        "a request can't wait for more replicas than there are: {name} = {size}, but n = {n}",
         name,
         size,
         n

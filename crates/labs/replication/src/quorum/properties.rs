@@ -6,6 +6,7 @@ use super::cassandra::ConsistencyLevel;
 use super::client::{Client, ClientOutcome};
 use super::disk::Disk;
 use super::message::{AcknowledgedVersion, Message};
+use super::parameters::Product;
 use super::partitioning::range_of;
 use super::replication::replicas;
 use super::tombstones::{TOMBSTONE, is_tombstone, live};
@@ -27,9 +28,9 @@ pub const MODEL: Model = Model::KeyValue;
 
 netsplit_sim::properties! {
     FRESH_READS "Fresh Reads":
-        "Reads never return stale data. With strict quorums and R + W > N, a read never misses a write that \
-         was acknowledged before the read began, unless a concurrent or later write has replaced it. \
-         Changing the quorums between the write and the read can break this guarantee.";
+        "Reads never return stale data. If R + W > N and only the key's replicas count, a read never misses \
+         a write that was acknowledged before the read began, unless a concurrent or later write has replaced \
+         it. Changing N, R or W between the write and the read can break this guarantee.";
     READ_YOUR_WRITES "Read Your Writes":
         "A client always sees its own writes. A client that asks for this session guarantee reads its own \
          acknowledged writes, or versions that have replaced them. Its session ends if it crashes. With last \
@@ -223,7 +224,10 @@ impl Properties for Quorum {
     /// Anti-entropy refills a new disk, but until then, a read quorum can miss an acknowledged write.
     fn check_assumptions(run: &mut Assumptions, monitors: &Monitors, _: &[NodeState<Self>], config: &Config) {
         run.assume_disks_survive(&["node"]);
-        if !config.siblings {
+        if !config.siblings && config.like == Product::Cassandra {
+            run.ignore_rule(param::siblings.key);
+            run.give_up(&[NO_LOST_WRITE], &[param::like.key]);
+        } else if !config.siblings {
             run.give_up(&[NO_LOST_WRITE], &[param::siblings.key]);
         }
         if monitors.has_missed_across_regimes {

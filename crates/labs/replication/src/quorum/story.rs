@@ -11,8 +11,8 @@ netsplit_sim::story! {
     READS "quorum.reads" "{0} asks the replicas of {1} and waits for {3} to reply.";
     WRITES "quorum.writes" "{0} sends {1} to the replicas; {3} must store it.";
     STORES "quorum.stores" "{0} stores {1}.";
-    ENOUGH_ACKS "quorum.enough-acks" "{0} acknowledges {2} to {3}: a write quorum has stored it.";
-    ENOUGH_ANSWERS "quorum.enough-answers" "A read quorum ({1}) replied, so {0} answered {2}'s read: {3}.";
+    ENOUGH_ACKS "quorum.enough-acks" "{0} acknowledges {2} to {3}: enough nodes have stored it.";
+    ENOUGH_ANSWERS "quorum.enough-answers" "{0} has enough replies ({1}), so it answers {2}'s read: {3}.";
     TURNS_TO "quorum.turns-to" "{0} tries {2} as a stand-in: {1} didn't answer in time.";
     WALKS_ON "quorum.walks-on" "{0} got no answer from {3} either, so it tries to reach {2} as a stand-in for {1}.";
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
@@ -33,7 +33,7 @@ netsplit_sim::story! {
     STALE "quorum.stale" "{0}'s read is stale: {1} = {2} was acknowledged before it began." => "stale read";
     FORGOT_OWN "quorum.forgot-own" "{0} reads {1} but doesn't see its own earlier write.";
     LOST "quorum.lost" "{0} = {1} is lost: it was acknowledged, but no node stores it or a version that has replaced it.";
-    QUORUMS_CHANGED "quorum.quorums-changed" "The quorum settings changed between a write and a read.";
+    QUORUMS_CHANGED "quorum.quorums-changed" "N, R, W or the nodes that count towards them changed between a write and a read.";
     DELETES "quorum.deletes" "{0} deletes {2} by asking {1} to write a tombstone (†)." => "delete requested";
     FOUND_TOMBSTONE "quorum.found-tombstone" "{0} gets no value for {2}: the newest version found is a tombstone." => "client answered" => "request completed";
     PURGES "quorum.purges" "After the grace period, {0} purges {1}'s tombstone and forgets the delete." => "tombstone purged";

@@ -170,7 +170,11 @@ impl Request<'_> {
     fn shortage(&self, needed: u64) -> Option<String> {
         let running = self.running_replicas().count() as u64;
         (!self.config.sloppy && running < needed).then(|| {
-            t!("The quorum is {needed}, but the number of running replicas is {running}.", needed, running)
+            t!(
+                "Too few replicas are running: {running} of the {needed} that the request needs.",
+                needed,
+                running
+            )
         })
     }
 
@@ -185,7 +189,7 @@ impl Request<'_> {
         let coordinator =
             coordinator.or(self.servers().next().filter(|_| self.coordinators().next().is_none()))?;
         let needed = phases.iter().map(|kind| self.requirement(*kind, coordinator).size).max()?;
-        let reason = t!("The request reaches fewer replicas than its quorum of {needed}.", needed);
+        let reason = t!("The request reaches fewer replicas than the {needed} that it needs.", needed);
         Some(Candidate::possible(
             t!("too few replies"),
             reason,
@@ -264,7 +268,7 @@ impl Request<'_> {
                 if !slow.contains(&coordinator) && candidates.iter().all(|it| it.answer != answer) {
                     let names: Vec<_> = quorum.iter().map(|node| self.titles[node.index()].clone()).collect();
                     let reason =
-                        t!("The read quorum can consist of {servers}.", servers = names_in_words(&names));
+                        t!("The read can get its replies from {servers}.", servers = names_in_words(&names));
                     candidates.push(Candidate::possible(
                         answer,
                         sentences(&[&reason, &self.caveat(&result).unwrap_or_default()]),
@@ -327,7 +331,7 @@ impl Request<'_> {
             });
             (behind.count() as u64) < r
         };
-        let overlap = || t!("Every read quorum (R = {r}) includes a replica with a newer version.", r);
+        let overlap = || t!("With R = {r}, every read hears from a replica with a newer version.", r);
         if wanted.is_empty() {
             return (!versions().any(|it| is_tombstone(it)) && is_in_every_quorum(&|_| true)).then(overlap);
         }

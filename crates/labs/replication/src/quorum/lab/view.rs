@@ -80,7 +80,7 @@ impl ProtocolView for Quorum {
         let wanted = config.replication_factor(Tally::first(config.nodes));
         let warning = if n < wanted {
             t!(
-                "A site has fewer than N nodes: each key has only {n} replicas, but quorums are based on {wanted}.",
+                "A site has fewer than N nodes: each key has only {n} replicas, but consistency levels are based on {wanted}.",
                 n,
                 wanted
             )
