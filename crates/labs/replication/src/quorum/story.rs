@@ -18,8 +18,8 @@ netsplit_sim::story! {
     KEEPS_HINT "quorum.keeps-hint" "{0} keeps {1} as a hint for {2}." => "hint kept";
     TAKES_OVER "quorum.takes-over" "{0} receives {2}, which {1} has kept for it." => "hint handed over";
     HAD_ALREADY "quorum.had-already" "{1} hands over {2}, but {0} already has it.";
-    TOO_FEW "quorum.too-few" "{0} gives up on {2}'s request: too few replicas answered in time." => "no quorum";
-    UNAVAILABLE "quorum.unavailable" "{0} refuses {2}'s request as unavailable, because too few replicas of {1} are up." => "no quorum";
+    TOO_FEW "quorum.too-few" "{0} gives up on {2}'s request: too few replicas answered in time." => "no quorum" => "too few replicas";
+    UNAVAILABLE "quorum.unavailable" "{0} refuses {2}'s request as unavailable, because too few replicas of {1} are up." => "no quorum" => "too few replicas";
     REPAIRS "quorum.repairs" "{1} lacks {2}, so {0} brings it up to date." => "read repair";
     REPAIRS_ITSELF "quorum.repairs-itself" "{0}'s own replica lacks {1}, so {0} updates it." => "read repair";
     REPAIRED "quorum.repaired" "{0} gets {1} from {2} (read repair).";
