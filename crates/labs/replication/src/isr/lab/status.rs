@@ -33,6 +33,8 @@ fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
 
 /// How many of a consumer's latest records are searched for a new one.
 const RECORDS_SEARCHED: u64 = 8;
+/// A consumer's request is marked with the broker that it was fetching from, or else with this.
+const NO_SOURCE: u64 = u64::MAX;
 
 impl ReplicatedLog for Isr {
     fn is_waiting(&self) -> bool {
@@ -56,7 +58,30 @@ fn request(world: &World, need: Need) -> Request {
         return produce(world, need.user).input.into();
     }
     let idle = world.running(Kind::Producer).filter(|producer| waiting_time(world, *producer).is_none());
-    Request { inputs: idle.map(|producer| produce(world, producer).input).collect(), mark: 0 }
+    let mark = source(world, need.user).map_or(NO_SOURCE, |broker| broker.0.into());
+    Request { inputs: idle.map(|producer| produce(world, producer).input).collect(), mark }
+}
+
+/// Returns the broker that a consumer fetches from.
+fn source(world: &World, client: NodeId) -> Option<NodeId> {
+    match world.node(client).state {
+        Some(Isr::Consumer(consumer)) => consumer.fetcher.map(|fetcher| fetcher.leader),
+        _ => None,
+    }
+}
+
+/// With `acks=0`, the records that a consumer waits for are lost with their leader, and no producer sends them again.
+/// The consumer is then served as soon as it has moved to a leader that works.
+fn has_failed_over(world: &World, attempt: &Attempt) -> bool {
+    let consumer = attempt.need.user;
+    let is_new_leader = |broker: NodeId| {
+        u64::from(broker.0) != attempt.mark
+            && can_commit(world, broker)
+            && world.are_connected(consumer, broker)
+    };
+    world.config.acks == Acks::Zero
+        && attempt.mark != NO_SOURCE
+        && source(world, consumer).is_some_and(is_new_leader)
 }
 
 fn progress(world: &World, attempt: &Attempt) -> Progress {
@@ -65,7 +90,8 @@ fn progress(world: &World, attempt: &Attempt) -> Progress {
     }
     let log = &world.node(attempt.need.user).disk.log;
     let mut latest = log.from(log.last_index().saturating_sub(RECORDS_SEARCHED) + 1);
-    Progress::served_if(latest.any(|entry| is_new(world, attempt, &entry.command.value)))
+    let has_new_record = latest.any(|entry| is_new(world, attempt, &entry.command.value));
+    Progress::served_if(has_new_record || has_failed_over(world, attempt))
 }
 
 /// Whether a record with this value has been produced during the attempt.
@@ -165,13 +191,10 @@ fn two_leaders(world: &World) -> Option<Description> {
 
 /// A replaced leader refuses new records, which makes producers look for its successor. It still answers consumers.
 fn stranded_consumers(world: &World, observation: &Observation) -> Option<Description> {
-    let source = |client| match world.node(client).state {
-        Some(Isr::Consumer(consumer)) => consumer.fetcher.map(|fetcher| fetcher.leader),
-        _ => None,
-    };
     let unserved = observation.unserved();
-    let old = Leadership::of(world, source(unserved.iter().next()?)?)?;
-    let is_stranded = |client| source(client) == Some(old.leader) && world.are_connected(client, old.leader);
+    let old = Leadership::of(world, source(world, unserved.iter().next()?)?)?;
+    let is_stranded =
+        |client| source(world, client) == Some(old.leader) && world.are_connected(client, old.leader);
     (old.is_deposed(world) && unserved.iter().all(is_stranded)).then(|| {
         let reason = t!("{old} still answers fetches, but no longer leads.", old = world.title(old.leader));
         Description::new(t!("Consumers get no new records."), reason)
