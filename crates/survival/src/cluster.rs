@@ -1,6 +1,6 @@
 //! The nodes of a run, sorted by what can happen to them.
 
-use netsplit_sim::{Health, NodeId, NodeSet, Sim, Site, System};
+use netsplit_sim::{GlyphShape, Health, NodeId, NodeSet, Sim, Site, System};
 
 const SMALL_CLUSTER_MAX: usize = 9;
 
@@ -49,6 +49,12 @@ impl Cluster {
     /// Whether the runs are so slow, and the failures so many, that fewer of them are tried.
     pub(crate) fn is_large(&self) -> bool {
         self.servers.len() > SMALL_CLUSTER_MAX
+    }
+
+    /// Returns the server that leads, if exactly one does.
+    pub(crate) fn leader_in(&self, world: &dyn Sim) -> Option<NodeId> {
+        let mut crowned = self.servers.iter().filter(|it| world.glyph(**it).shape == GlyphShape::Crown);
+        crowned.next().copied().filter(|_| crowned.next().is_none())
     }
 
     /// Returns the servers and the services.

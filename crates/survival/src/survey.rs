@@ -9,7 +9,7 @@ use crate::{Cluster, Failure, Group, Kind, Outcome};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::Scenario;
 use netsplit_kit::lab::Product;
-use netsplit_sim::{Cause, Param, SettingError, System};
+use netsplit_sim::{Cause, NodeId, Param, SettingError, System};
 
 /// A large cluster has many failures that are alike, so each needs fewer trials.
 const LARGE_CLUSTER_TRIALS: usize = 2;
@@ -159,6 +159,15 @@ impl Survey {
     /// Returns the lab's service in a run without any failure.
     pub(crate) fn service(&self) -> Option<&dyn System> {
         self.healthy[0].run.world.service()
+    }
+
+    /// Returns the server that leads when the failures strike, and its role, if it is the same one in all runs.
+    pub(crate) fn constant_leader(&self) -> Option<(NodeId, &'static str)> {
+        let mut worlds = self.healthy.iter().map(|healthy| &*healthy.run.world);
+        let first = worlds.next()?;
+        let leader = self.cluster.leader_in(first)?;
+        let is_constant = worlds.all(|world| self.cluster.leader_in(world) == Some(leader));
+        is_constant.then(|| (leader, first.glyph(leader).role.text()))
     }
 
     /// Whether the lab has a property that guards acknowledged data.

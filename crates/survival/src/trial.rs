@@ -6,7 +6,7 @@ use crate::outcome::{Clients, Evidence, Harm};
 use crate::run::{Reading, Run};
 use crate::{Cluster, Failure, Kind, Outcome};
 use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
-use netsplit_sim::{GlyphShape, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
+use netsplit_sim::{NodeId, NodeSet, PropertyDescription, PropertyKind, System};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -103,15 +103,9 @@ impl Bench<'_> {
         Trial { outcome, roles: self.roles(failure), runs }
     }
 
-    fn leader(&self, run: &Run) -> Option<NodeId> {
-        let mut crowned =
-            self.cluster.servers.iter().filter(|it| run.world.glyph(**it).shape == GlyphShape::Crown);
-        crowned.next().copied().filter(|_| crowned.next().is_none())
-    }
-
     fn roles(&self, failure: &Failure) -> Option<Roles> {
         let world = &self.healthy.run.world;
-        let leader = self.leader(&self.healthy.run)?;
+        let leader = self.cluster.leader_in(&**world)?;
         let role = |node: NodeId| world.glyph(node).role.text();
         let peer = failure.single_nodes().find(|node| *node != leader).map(role);
         failure.single_nodes().any(|node| node == leader).then(|| Roles { leader: role(leader), peer })
@@ -129,7 +123,8 @@ impl Bench<'_> {
         let mut damage = self.damage(&run);
         let has_failed_request = run.has_failed_request_since(struck.world.when().at);
         // A leader that loses one link keeps serving at first, and is deposed only later.
-        let is_deposed = failure.kind == Kind::Link && self.leader(&run) != self.leader(before);
+        let is_deposed = failure.kind == Kind::Link
+            && self.cluster.leader_in(&*run.world) != self.cluster.leader_in(&*before.world);
         let election = run.longest_wait_since(struck.world.when().at).filter(|_| is_deposed);
 
         // What a cut-off leader has acknowledged is often only thrown away when it hears from the others again.

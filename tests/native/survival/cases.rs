@@ -55,8 +55,8 @@ fn kafkas_controller_is_not_one_of_the_nodes_that_crash() {
 #[test]
 fn two_crashes_that_can_hit_the_leader_take_as_long_as_its_own() {
     let table = table_of_crashes("zab", &[("like", "zookeeper"), ("servers", "5")]);
-    assert_eq!(labelled(&table, "The leader").verdict, "back in about 10 s");
-    assert_eq!(labelled(&table, "Any 2 nodes").verdict, "works, or is back in about 10 s");
+    assert_eq!(labelled(&table, "The leader").verdict, "back in about 15 s");
+    assert_eq!(labelled(&table, "Any 2 nodes").verdict, "works, or is back in about 15 s");
 }
 
 #[test]

@@ -6,7 +6,10 @@ use super::{placed_in, setup, survey_until};
 use crate::command_line::stdout;
 use netsplit_catalogue::labs::{self, NOT_MODELLED};
 use netsplit_catalogue::route::{self, Route};
+use netsplit_engine::player::Player;
+use netsplit_engine::player::queries::offered_params;
 use netsplit_engine::scenario::Scenario;
+use netsplit_engine::scenario::verdict::explanations;
 use netsplit_sim::{Health, Outcome, ServiceState};
 use netsplit_survival::{Kind, Table};
 use netsplit_test_kit::inspect::violated;
@@ -40,6 +43,11 @@ fn every_product_opens_from_its_card_and_refers_only_to_what_its_lab_has() {
         assert_eq!(product.name, card.name);
         for (key, _) in product.names {
             assert!(lab.param(key).is_ok(), "{} names `{key}`", product.name);
+        }
+        for lacking in product.lacks {
+            let (key, choice) = lacking.split_once('=').map_or((*lacking, None), |(key, it)| (key, Some(it)));
+            let param = lab.param(key).expect("the lab has what its product lacks");
+            assert!(choice.is_none_or(|choice| param.parse(choice).is_ok()), "{lacking}");
         }
     }
     assert!(NOT_MODELLED.iter().all(|(_, nearest)| labs::find(nearest).is_some()));
@@ -242,7 +250,10 @@ fn the_summary_warns_of_unclean_elections_and_of_last_write_wins() {
 #[test]
 fn a_products_table_begins_with_its_cluster() {
     for (address, cluster) in [
-        ("#/raft?like=etcd&servers=2&learners=1", "This etcd cluster has 3 members, including 1 learner."),
+        (
+            "#/raft?like=etcd&servers=2&learners=1",
+            "This etcd cluster has 3 members, including the learner n3, which doesn't vote.",
+        ),
         ("#/zab?like=zookeeper&servers=3", "This ZooKeeper ensemble has 3 servers."),
         ("#/replica-sets?seed=1", "This MongoDB replica set has 3 members, and uses w: majority."),
         (
@@ -331,4 +342,57 @@ fn a_learner_does_not_count_towards_a_quorum_and_a_spare_is_not_among_the_nodes_
     let survived: Vec<_> =
         singles.map(|it| (it.failure.actions[0].as_str(), it.outcome.is_survived())).collect();
     assert_eq!(survived, [("kill n1", false), ("kill n2", false), ("kill n3", true)]);
+}
+
+#[test]
+fn a_setting_that_the_product_lacks_is_offered_only_in_a_run_that_sets_it() {
+    let offers_siblings = |run: Scenario| {
+        let (player, _) = Player::from_scenario(lab("quorum"), &run).expect("the run is valid");
+        offered_params(&player.timeline).any(|param| param.key == "siblings")
+    };
+    assert!(offers_siblings(opened("#/quorum?seed=1")));
+    assert!(!offers_siblings(opened("#/quorum?like=cassandra")));
+    assert!(offers_siblings(opened("#/quorum?like=cassandra&siblings=on")));
+    assert!(offers_siblings(setup("quorum", &[("like", "cassandra".into())], &["set siblings on".into()])));
+}
+
+#[test]
+fn cassandras_lost_write_is_blamed_on_the_product_and_not_on_siblings() {
+    let inputs =
+        "0 skew n1 offset=5000 drift=0; 100 c1 write to=n1 key=x value=1; 300 c2 write to=n2 key=x value=2";
+    let run = typed(lab("quorum"), "like=cassandra nodes=3 rate=0", inputs, 1_000);
+    let verdicts = run.world.verdicts();
+    let texts = verdicts.iter().flat_map(|it| explanations(lab("quorum"), it, run.world.node_names()));
+    let text = texts.collect::<Vec<_>>().join(" ");
+    assert_says(&text, &["“Product” set to Cassandra"]);
+    assert!(!text.contains("sibling"), "{text}");
+}
+
+#[test]
+fn cassandra_with_too_few_nodes_for_all_says_why_and_claims_to_survive_nothing() {
+    let settings = [("like", "cassandra".into()), ("nodes", "4".into()), ("write_level", "ALL".into())];
+    let cluster = setup("quorum", &settings, &placed_in(&["East", "West", "East", "West"]));
+    let summary = Table::of(&survey_until(&cluster, |kind, _| kind == Kind::SiteSplit)).summary;
+    assert_says(&summary, &["only 4 of a key's 6 replicas exist", "Read-only.", "ALL needs 6"]);
+    assert!(!summary.contains("survives"), "{summary}");
+}
+
+#[test]
+fn with_acks_0_kafka_is_back_after_its_session_timeout_and_a_site_takes_as_long_as_its_only_broker() {
+    let settings = [("like", "kafka".into()), ("brokers", "2".into()), ("acks", "0".into())];
+    let cluster = setup("isr", &settings, &["given b1 site=East".into(), "given b2 site=West".into()]);
+    let table = Table::of(&survey_until(&cluster, |kind, _| kind == Kind::SiteSplit));
+    let verdicts = |kind| {
+        let sections = table.sections.iter().filter(|section| section.kind == kind);
+        sections.flat_map(|section| &section.rows).map(|row| row.verdict.as_str()).collect::<Vec<_>>()
+    };
+    assert_eq!(verdicts(Kind::Crash)[0], "back in about 15 s, and loses data");
+    assert_eq!(verdicts(Kind::SiteLoss), verdicts(Kind::Crash));
+    assert_says(&table.summary, &["the leader is in East"]);
+}
+
+#[test]
+fn a_running_learner_is_not_counted_among_the_voting_members() {
+    let survey = survey_until(&opened("#/raft?like=etcd&servers=2&learners=1"), |_, _| true);
+    assert_says(survey.findings()[0].outcome.status(), &["Only 1 of the 2 voting members is working"]);
 }

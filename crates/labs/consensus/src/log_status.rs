@@ -234,6 +234,14 @@ fn shortage<P: LogStatus>(world: &LiveContext<P>) -> String {
         t!("No voting member is working.").to_owned()
     } else if count == 0 {
         t!("No server is working.").to_owned()
+    } else if count < needed && servers(world).except(members).iter().any(|it| is_responsive(world, it)) {
+        tn!(
+            count,
+            "Only {n} of the {all} voting members is working, and a majority needs {needed}.",
+            "Only {n} of the {all} voting members are working, and a majority needs {needed}.",
+            all,
+            needed
+        )
     } else if count < needed {
         tn!(
             count,

@@ -4,7 +4,7 @@ use super::{Row, verdict};
 use crate::outcome::{Clients, Harm};
 use crate::trial::Trial;
 use crate::{Failure, Finding, Kind, Outcome};
-use netsplit_sim::{ServiceState, sentences};
+use netsplit_sim::{NodeId, ServiceState, sentences};
 use netsplit_text::t;
 use std::rc::Rc;
 
@@ -28,22 +28,23 @@ impl<'a> Case<'a> {
     }
 
     /// Makes a row for this failure alone. Those of `all` that end alike share their times, because a few runs would
-    /// otherwise make one of two equal sites seem slower.
-    pub fn row_among(self, all: &[Case]) -> Row {
+    /// otherwise make one of two equal sites seem slower. The site of a `leader` that never changes has no equal.
+    pub fn row_among(self, all: &[Case], leader: Option<NodeId>) -> Row {
         let own = Cases(vec![self]);
         let mut row = own.row(own.0[0].failure.label());
-        let alike = all.iter().filter(|other| other.likeness() == own.0[0].likeness());
+        let alike = all.iter().filter(|other| other.likeness(leader) == own.0[0].likeness(leader));
         let trials: Vec<&Trial> = alike.flat_map(|case| case.trials.iter().copied()).collect();
         row.verdict = verdict::verdict(&row.outcome, &row.played, &trials);
         row
     }
 
-    /// Everything that a verdict says about a recovery, apart from its time.
-    fn likeness(&self) -> (usize, Harm, [bool; 3]) {
+    /// Everything that a verdict says about a recovery, apart from its time, and whether the `leader` is hit.
+    fn likeness(&self, leader: Option<NodeId>) -> (usize, bool, Harm, [bool; 3]) {
         let is_hit = |trial: &&Trial| trial.outcome.interruption.is_some();
         let loses_requests = self.trials.iter().any(|trial| trial.outcome.has_failed_at_first);
         let hits = [self.trials.iter().any(is_hit), self.trials.iter().all(is_hit), loses_requests];
-        (self.failure.sides[0].len(), self.outcome.harm, hits)
+        let victims = &self.failure.sides[0];
+        (victims.len(), leader.is_some_and(|it| victims.contains(it)), self.outcome.harm, hits)
     }
 }
 

@@ -8,6 +8,7 @@ mod verdict;
 use crate::trial::Roles;
 use crate::{Failure, Finding, Group, Kind, Outcome, Survey};
 use cases::{Case, Cases, names_in};
+use netsplit_sim::NodeId;
 use netsplit_text::{t, tn};
 
 /// A row's label names at most this many nodes.
@@ -48,8 +49,9 @@ pub struct Row {
 impl Table {
     pub fn of(survey: &Survey) -> Self {
         let mut sections: Vec<Section> = Vec::new();
+        let leader = survey.constant_leader().map(|(leader, _)| leader);
         for (group, findings) in complete_groups(survey) {
-            let rows = rows(group, &findings);
+            let rows = rows(group, &findings, leader);
             match sections.last_mut().filter(|section| section.kind == group.kind) {
                 Some(section) => section.rows.extend(rows),
                 None => sections.push(Section { kind: group.kind, heading: heading(group.kind), rows }),
@@ -76,10 +78,10 @@ fn heading(kind: Kind) -> &'static str {
     }
 }
 
-fn rows(group: &Group, findings: &[&Finding]) -> Vec<Row> {
+fn rows(group: &Group, findings: &[&Finding], leader: Option<NodeId>) -> Vec<Row> {
     if matches!(group.kind, Kind::ServiceLoss | Kind::SiteLoss | Kind::SiteSplit) {
         let all = cases(findings, None);
-        return cases(findings, None).into_iter().map(|case| case.row_among(&all)).collect();
+        return cases(findings, None).into_iter().map(|case| case.row_among(&all, leader)).collect();
     }
     let mut rows = rows_of_leader(findings);
     let mut others = Cases::merge(cases(findings, None).into_iter().map(|case| Cases(vec![case])).collect());

@@ -3,7 +3,7 @@
 use super::{NAMES_MAX, complete_groups, verdict};
 use crate::outcome::Harm;
 use crate::{Failure, Finding, Kind, Outcome, Survey};
-use netsplit_sim::{Param, System, names_in_words, sentences};
+use netsplit_sim::{Param, Site, System, names_in_words, sentences};
 use netsplit_text::{t, tn, tr};
 
 /// Names a product's cluster, and sums up what it survives. A lab without a table gives its reason.
@@ -28,9 +28,31 @@ fn resilience(survey: &Survey, baseline: &Outcome) -> String {
     if baseline.harm == Harm::Stopped {
         return flaw;
     }
-    let margin = margin(survey, baseline);
+    let margin =
+        if fails_requests(baseline) { baseline.status().to_owned() } else { margin(survey, baseline) };
     let weak_points = weak_points(survey, baseline);
-    sentences(&[&flaw, &margin, &weak_points, &services(survey), &risk(survey, baseline)])
+    sentences(&[
+        &flaw,
+        &margin,
+        &weak_points,
+        &leaders_site(survey),
+        &services(survey),
+        &risk(survey, baseline),
+    ])
+}
+
+/// A cluster that fails requests anyway can't be said to survive anything.
+fn fails_requests(baseline: &Outcome) -> bool {
+    baseline.harm > Harm::Unknown
+}
+
+/// Explains why one of several equal sites matters more than the others.
+fn leaders_site(survey: &Survey) -> String {
+    let Some((leader, role)) = survey.constant_leader() else { return String::new() };
+    let describe = |site: &Site| {
+        t!("In all runs, the {role} is in {site} when the failure strikes.", role, site = &site.title)
+    };
+    survey.cluster().site_of(leader).map_or_default(describe)
 }
 
 fn services(survey: &Survey) -> String {
@@ -141,7 +163,7 @@ fn weak_points(survey: &Survey, baseline: &Outcome) -> String {
     let stopping = single_points(&culprits(survey, baseline, Effect::Stops));
     let impairing = partial_failures(&culprits(survey, baseline, Effect::Impairs));
     let both = sentences(&[&stopping, &impairing]);
-    if both.is_empty() { site_margin(survey, baseline).to_owned() } else { both }
+    if both.is_empty() && !fails_requests(baseline) { site_margin(survey, baseline).to_owned() } else { both }
 }
 
 /// The names of the nodes and sites that each have some effect when they fail alone.
@@ -244,8 +266,10 @@ fn timing(survey: &Survey) -> String {
     };
     t!(
         "They are modelled on {product}. Unless you have set other timeouts, servers use that product's defaults, \
-         and clients retry after 2 s.",
-        product = product.title()
+         and clients retry after 2 s. The times include that wait, so a client can wait longer than \
+         the servers take to recover. The clients are {clients}.",
+        product = product.title(),
+        clients = names_in_words(&survey.cluster().titles(&survey.cluster().clients.clone().into()))
     )
 }
 

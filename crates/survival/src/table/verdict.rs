@@ -4,7 +4,7 @@ use crate::outcome::Harm;
 use crate::trial::Trial;
 use crate::{Failure, Kind, Outcome};
 use netsplit_sim::{MS, Micros, ServiceState};
-use netsplit_text::t;
+use netsplit_text::{shown, t};
 
 /// Describes the `worst` outcome of a `failure`. The `trials` only say how long a recovery takes.
 pub fn verdict(worst: &Outcome, failure: &Failure, trials: &[&Trial]) -> String {
@@ -47,12 +47,16 @@ fn recovery(trials: &[&Trial]) -> String {
     }
 }
 
-/// Rounds to one digit, because a few runs don't tell more.
+/// Rounds to one digit, because a few runs don't tell more. 15 is a step too, or 16 would seem twice as long as 14.
 fn rough_time(time: Micros) -> String {
     let ms = time.div_ceil(MS).max(1);
     let unit = 10_u64.pow(ms.ilog10());
-    let rounded = (ms + unit / 2) / unit * unit;
-    if rounded < 1_000 { format!("{rounded} ms") } else { format!("{} s", rounded / 1_000) }
+    let step = if ms / unit == 1 { unit.div_ceil(2) } else { unit };
+    match (ms + step / 2) / step * step {
+        rounded @ ..1_000 => format!("{rounded} ms"),
+        1_500 => format!("{} s", shown(1.5, 1)),
+        rounded => format!("{} s", rounded / 1_000),
+    }
 }
 
 fn one_side(working: Option<usize>, failure: &Failure) -> String {

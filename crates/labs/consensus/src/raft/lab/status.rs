@@ -54,9 +54,11 @@ impl LogStatus for Raft {
             0 => tn!(members, "This etcd cluster has {n} member.", "This etcd cluster has {n} members."),
             learners => tn!(
                 learners,
-                "This etcd cluster has {members} members, including {n} learner.",
-                "This etcd cluster has {members} members, including {n} learners.",
-                members
+                "This etcd cluster has {members} members, including the learner {names}, which doesn't vote.",
+                "This etcd cluster has {members} members, including the learners {names}, which don't vote.",
+                members,
+                names =
+                    world.in_words(world.ids().take(members as usize).skip(world.config.servers as usize))
             ),
         }
     }

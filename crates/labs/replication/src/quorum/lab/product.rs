@@ -7,6 +7,7 @@ use crate::quorum::Config;
 use crate::quorum::cassandra::{ConsistencyLevel, OpKind, Placement};
 use crate::quorum::parameters::Product;
 use netsplit_kit::quorum::Tally;
+use netsplit_sim::sentences;
 use netsplit_text::{t, tn};
 
 pub fn is_cassandra(world: &World) -> bool {
@@ -35,7 +36,7 @@ pub fn cluster(world: &World) -> String {
     let has_several_centres = config.placement == Placement::PerSite
         && config.replication_factor(Tally::first(config.nodes)) > factor;
     if has_several_centres {
-        return t!(
+        let cluster = t!(
             "This Cassandra cluster has {nodes} nodes and a replication factor of {factor} in each data centre, and \
              it reads at {read} and writes at {write}.",
             nodes = config.nodes,
@@ -43,6 +44,7 @@ pub fn cluster(world: &World) -> String {
             read,
             write
         );
+        return sentences(&[&cluster, &missing_replicas(config)]);
     }
     tn!(
         config.nodes,
@@ -53,6 +55,19 @@ pub fn cluster(world: &World) -> String {
         factor,
         read,
         write
+    )
+}
+
+fn missing_replicas(config: &Config) -> String {
+    let count = config.replica_count();
+    let wanted = config.replication_factor(Tally::first(config.nodes));
+    if count == wanted {
+        return String::new();
+    }
+    t!(
+        "A data centre has too few nodes for that, so only {count} of a key's {wanted} replicas exist.",
+        count,
+        wanted
     )
 }
 
