@@ -13,7 +13,9 @@ use netsplit_draw::stage::primitives::geometry::{Insets, Point};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_lesson_format::Staging;
-use netsplit_lessons::example::{Content, Example, Playthrough, Start, read_lesson, run_so_far, staging};
+use netsplit_lessons::example::{
+    Content, Ends, Example, Playthrough, Start, read_lesson, run_so_far, staging,
+};
 use netsplit_lessons::figure::Figure;
 use netsplit_lessons::slides::{PROJECTOR, SlideMaker};
 use netsplit_sim::{Input, NodeId, NodeSet};
@@ -33,7 +35,7 @@ const OUTPUTS: [(&str, (f64, f64), bool); 3] = [
 fn text_of(player: &Player, staging: &Staging) -> String {
     let mut example = Example::new(&Start::of(player.lab(), &run_so_far(player)));
     example.set_staging(staging.clone());
-    example.add_step(&[], player, Content::caption("Look."));
+    example.add_step(&Ends::default(), player, Content::caption("Look."));
     example.text()
 }
 
@@ -41,7 +43,7 @@ fn text_of(player: &Player, staging: &Staging) -> String {
 fn played(text: &str) -> (Player, Highlights) {
     let mut playthrough = Playthrough::new(read_lesson(text).expect(text)).expect(text);
     while !playthrough.advance().expect(text) {}
-    (player_of(&playthrough.ends()[0]), playthrough.highlights()[0].clone())
+    (player_of(&playthrough.ends().get(0).expect("it has a step")), playthrough.highlights()[0].clone())
 }
 
 fn unscaled(layout: &Layout) -> Layout {

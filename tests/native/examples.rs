@@ -6,7 +6,9 @@ use netsplit_engine::controls::{Msg, Playback, delays_for_new_run};
 use netsplit_engine::player::{Player, Side};
 use netsplit_engine::scenario::Scenario;
 use netsplit_engine::scenario::text::InputFormat;
-use netsplit_lessons::example::{self, Choice, Content, Example, Playthrough, Start, read_lesson, run_of};
+use netsplit_lessons::example::{
+    self, Choice, Content, Ends, Example, Playthrough, Start, read_lesson, run_of,
+};
 use netsplit_sim::MS;
 use netsplit_test_support::runs::{lab, player_of};
 use proptest::prelude::*;
@@ -14,17 +16,17 @@ use proptest::prelude::*;
 const THREE_LOGS: &str = "---\nlab: raft\nsettings: servers=3\n---\n```netsplit\n\
     given n1 term=3 log=1,1,2\ngiven n2 term=3 log=1,1,3\ngiven n3 term=3 log=1\n```\n";
 
-fn ends(example: &Example) -> Vec<Scenario> {
+fn played(example: &Example) -> Playthrough {
     let text = example.text();
     let lesson = read_lesson(&text).unwrap_or_else(|why| panic!("{why:?} in\n{text}"));
     let mut playthrough = Playthrough::new(lesson).expect("the example starts");
     while !playthrough.advance().unwrap_or_else(|why| panic!("{why:?} in\n{text}")) {}
-    playthrough.ends().to_vec()
+    playthrough
 }
 
 fn caption(example: &mut Example, player: &Player, text: &str) -> usize {
-    let ends = ends(example);
-    let place = example.add_step(&ends, player, Content::caption(text));
+    let playthrough = played(example);
+    let place = example.add_step(playthrough.ends(), player, Content::caption(text));
     // The page keeps only the text.
     *example = Example::read(&example.text()).expect("the text can be read");
     place
@@ -44,7 +46,7 @@ fn labels(example: &Example) -> Vec<String> {
 }
 
 fn end_digests(example: &Example) -> Vec<u64> {
-    ends(example).iter().map(|end| player_of(end).world().digest()).collect()
+    played(example).ends().runs().map(|end| player_of(&end).world().digest()).collect()
 }
 
 #[test]
@@ -107,7 +109,7 @@ proptest! {
         let question = Content { text: text.clone(), choices: vec![choice(true), choice(false)] };
         for content in [Content::caption(&*text), question] {
             let (mut example, player) = three_logs();
-            example.add_step(&[], &player, content.clone());
+            example.add_step(&Ends::default(), &player, content.clone());
             let written = example.text();
             let read = Example::read(&example::link::decode(&example::link::encode(&written)).unwrap());
             prop_assert_eq!(read.map(|it| it.steps[0].content().cloned()), Ok(Some(content)), "{}", written);

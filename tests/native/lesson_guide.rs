@@ -288,7 +288,7 @@ fn long_waits_are_skipped_in_slices_with_the_same_result() {
     let lesson = netsplit_lesson_format::read(&text).0;
     let mut player = netsplit_lessons::player(&lesson).expect("the lab is there");
     start_slice(hasty);
-    let sliced = play((Guide::begin_in_slices(Rc::new(lesson), &mut player), player));
+    let sliced = play((Guide::begin_unattended(Rc::new(lesson), &mut player), player));
     stop_slicing();
     assert_eq!(sliced.0, whole.0);
     assert!(whole.0.iter().any(|(.., feedback)| feedback.is_some()));

@@ -73,7 +73,7 @@ fn meaning(text: &str) -> Result<Meaning, Finding> {
     let mut playthrough = Playthrough::new(lesson.clone())?;
     while !playthrough.advance()? {}
     let player = netsplit_lessons::player(&lesson).expect("it has just been played");
-    let ends = playthrough.ends().iter().map(describe).collect();
+    let ends = playthrough.ends().runs().map(|end| describe(&end)).collect();
     Ok(Meaning { captions: captions(&lesson), transcript: transcript::print(lesson, player), ends })
 }
 

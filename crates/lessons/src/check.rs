@@ -140,7 +140,7 @@ fn play_through(
     mut player: Player,
     terms: &mut UntaughtTerms,
 ) -> Option<(SourcePos, String)> {
-    let mut guide = Guide::begin(Rc::new(lesson), &mut player);
+    let mut guide = Guide::begin_unattended(Rc::new(lesson), &mut player);
     loop {
         terms.search_step(&guide, &mut player);
         if let Some(why) = guide.flaw_of_task(&player) {

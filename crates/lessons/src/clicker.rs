@@ -1,7 +1,7 @@
 //! What a clicker needs from a lesson: each press plays the way to the next stop, a second press finishes that way,
 //! and a press can be undone.
 
-use super::guide::{Guide, LessonState, State};
+use super::guide::{Audience, Guide, LessonState, State};
 use super::task::TaskProgress;
 use netsplit_engine::player::{Checkpoint, Player, SpeedMode, is_slice_over};
 use netsplit_lesson_format::Action;
@@ -69,8 +69,8 @@ impl Guide {
             player.timeline.make_branch_read_only();
         } else {
             // A task has a branch of its own, so the lesson's branch has to forget the next step separately.
-            if let Some((_, start)) = next_step {
-                player.restore_checkpoint(&start);
+            if let Some(start) = next_step {
+                player.restore_checkpoint(&start.checkpoint);
                 player.timeline.make_branch_read_only();
             }
             player.restore_checkpoint(&stop.checkpoint);
@@ -82,7 +82,7 @@ impl Guide {
     }
 
     pub(super) fn remember_stop(&mut self, player: &Player) {
-        if self.is_on_page {
+        if self.audience == Audience::Viewers {
             let checkpoint = player.timeline.checkpoint();
             self.stops.push(Rc::new(Stop {
                 state: self.current.clone(),
@@ -105,7 +105,9 @@ impl Guide {
 
     /// Returns how many seconds to leave between two actions at the same instant, if there is a reason to pause.
     pub(super) fn pause_between_actions(&self, player: &Player) -> Option<f64> {
-        if self.is_on_page && (self.lesson().is_example() || player.world().holds_messages()) {
+        if self.audience == Audience::Viewers
+            && (self.lesson().is_example() || player.world().holds_messages())
+        {
             let moves = &self.lesson().steps[self.step()].moves;
             let actions = moves.iter().filter(|one| is_instant(&one.what)).count();
             let usual = (PAUSES_SECONDS / actions as f64).clamp(PAUSE_SECONDS_MIN, PAUSE_SECONDS_MAX);

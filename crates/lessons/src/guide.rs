@@ -86,17 +86,32 @@ pub(super) struct LessonState {
     pub sections_shown: usize,
 }
 
+pub(super) struct StepStart {
+    state: LessonState,
+    pub checkpoint: Checkpoint,
+}
+
+/// Who follows a lesson. The guide does only the work that they would notice.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(super) enum Audience {
+    /// Only the ends of the steps matter, so the guide neither looks ahead nor keeps a way back.
+    Nobody,
+    /// A reader sees previews and immediate feedback, and can return to earlier steps.
+    Reader,
+    /// People watch in real time, so actions also come one by one, and presses can be undone.
+    Viewers,
+}
+
 /// A lesson in progress.
 #[derive(Clone)]
 pub struct Guide {
     lesson: Rc<Lesson>,
     pub(super) current: LessonState,
-    /// The lesson state and the run's checkpoint at the start of each step so far.
-    pub(super) step_starts: Vec<(LessonState, Checkpoint)>,
+    /// The start of each step so far.
+    pub(super) step_starts: Vec<Rc<StepStart>>,
     /// The stop that each press so far has left.
     pub(super) stops: Vec<Rc<Stop>>,
-    /// Whether people are watching, so that actions come one by one and presses can be undone.
-    pub(super) is_on_page: bool,
+    pub(super) audience: Audience,
     /// Whether questions are run as peer instruction.
     pub(super) uses_polls: bool,
     /// Whether long work stops at the end of the time slice.
@@ -106,21 +121,22 @@ pub struct Guide {
 impl Guide {
     /// Starts a lesson. `player` must be at the start of the lesson's run.
     pub fn begin(lesson: Rc<Lesson>, player: &mut Player) -> Self {
-        Guide::start(lesson, player, false, false)
+        Guide::start(lesson, player, false, Audience::Reader)
     }
 
-    /// Starts a lesson whose waits might take long to compute. Skipping a wait then stops at the end of the
-    /// time slice, and so does looking ahead for a preview, the pace or an answer.
-    pub fn begin_in_slices(lesson: Rc<Lesson>, player: &mut Player) -> Self {
-        Guide::start(lesson, player, true, false)
+    /// Starts a lesson that is played forwards only, without a reader. Skipping a wait stops at the end of the time
+    /// slice, and a question has its feedback only at the end of its step.
+    pub fn begin_unattended(lesson: Rc<Lesson>, player: &mut Player) -> Self {
+        Guide::start(lesson, player, true, Audience::Nobody)
     }
 
     /// Starts a lesson for people to watch. The caller must let [real time pass](Guide::pass_seconds).
+    /// If `is_sliced`, skipping a wait stops at the end of the time slice, and so does looking ahead.
     pub fn begin_on_page(lesson: Rc<Lesson>, player: &mut Player, is_sliced: bool) -> Self {
-        Guide::start(lesson, player, is_sliced, true)
+        Guide::start(lesson, player, is_sliced, Audience::Viewers)
     }
 
-    fn start(lesson: Rc<Lesson>, player: &mut Player, is_sliced: bool, is_on_page: bool) -> Self {
+    fn start(lesson: Rc<Lesson>, player: &mut Player, is_sliced: bool, audience: Audience) -> Self {
         let current = LessonState {
             state: State::Resting,
             step: 0,
@@ -149,13 +165,14 @@ impl Guide {
         };
         let mut guide = Guide {
             lesson,
-            step_starts: vec![(current.clone(), player.timeline.checkpoint())],
             current,
+            step_starts: Vec::new(),
             stops: Vec::new(),
-            is_on_page,
+            audience,
             uses_polls: false,
             is_sliced,
         };
+        guide.remember_step_start(player);
         player.timeline.make_branch_read_only();
         guide.begin_step(player);
         guide
@@ -298,7 +315,7 @@ impl Guide {
     /// Returns a description of what would fail to happen.
     pub fn can_continue_from_here(&self, player: &Player) -> Result<(), Vec<Speech>> {
         let mut trial = player.clone_with_current_branch_only();
-        let mut guide = self.clone();
+        let mut guide = self.unattended_copy();
         guide.continue_from_here(&mut trial);
         loop {
             match &guide.current.state {
@@ -359,20 +376,7 @@ impl Guide {
                 self.show_solution(player);
             }
             State::Resting => {
-                self.remember_stop(player);
-                self.leave_task(player);
-                let current = &mut self.current;
-                current.step += 1;
-                current.moves_made = 0;
-                current.earlier = current.said.pop();
-                current.said = Vec::new();
-                current.question = None;
-                current.answer = None;
-                current.outcome = None;
-                current.poll = None;
-                current.preview = None;
-                current.paced = None;
-                self.step_starts.push((self.current.clone(), player.timeline.checkpoint()));
+                self.turn_to_next_step(player);
                 self.begin_step(player);
             }
             State::Over if self.next_section().is_some() => {
@@ -380,6 +384,39 @@ impl Guide {
                 player.pace.set_playing(false);
             }
             State::Stuck(_) | State::Over => {}
+        }
+    }
+
+    /// Like [`Guide::press`] on the way to a later step, so that the next one needs no preview.
+    pub fn press_in_passing(&mut self, player: &mut Player) {
+        if self.current.state != State::Resting {
+            return self.press(player);
+        }
+        self.turn_to_next_step(player);
+        self.advance(player);
+    }
+
+    fn turn_to_next_step(&mut self, player: &mut Player) {
+        self.remember_stop(player);
+        self.leave_task(player);
+        let current = &mut self.current;
+        current.step += 1;
+        current.moves_made = 0;
+        current.earlier = current.said.pop();
+        current.said = Vec::new();
+        current.question = None;
+        current.answer = None;
+        current.outcome = None;
+        current.poll = None;
+        current.preview = None;
+        current.paced = None;
+        self.remember_step_start(player);
+    }
+
+    fn remember_step_start(&mut self, player: &Player) {
+        if self.audience != Audience::Nobody {
+            let checkpoint = player.timeline.checkpoint();
+            self.step_starts.push(Rc::new(StepStart { state: self.current.clone(), checkpoint }));
         }
     }
 
@@ -423,12 +460,13 @@ impl Guide {
 
     /// Restarts a step that the reader has already reached.
     pub fn go_to_step(&mut self, step: usize, player: &mut Player) {
-        let Some((current, checkpoint)) = self.step_starts.get(step).cloned() else { return };
+        let Some(start) = self.step_starts.get(step).cloned() else { return };
         self.step_starts.truncate(step + 1);
         self.stops.retain(|stop| stop.state.step < step);
         self.leave_task(player);
-        self.current = current;
-        player.restore_checkpoint(&checkpoint);
+        self.current = start.state.clone();
+        player.restore_checkpoint(&start.checkpoint);
+        player.timeline.make_branch_read_only();
         player.narrator.set_node_labels(&self.current.labels);
         self.begin_step(player);
     }
@@ -440,13 +478,23 @@ impl Guide {
 
     /// Clones the guide and the player, so that the next moves can be tried without affecting the originals.
     pub fn trial(&self, player: &Player) -> (Guide, Player) {
-        let mut guide = self.clone();
+        let mut guide = self.unattended_copy();
         let mut trial = player.clone_with_current_branch_only();
-        guide.is_on_page = false;
         guide.current.branch = trial.timeline.branches.current_index();
         trial.pace.set_mode(player.pace.mode());
         guide.play_or_rest(&mut trial);
         (guide, trial)
+    }
+
+    fn unattended_copy(&self) -> Guide {
+        Guide {
+            lesson: self.lesson.clone(),
+            current: self.current.clone(),
+            step_starts: Vec::new(),
+            stops: Vec::new(),
+            audience: Audience::Nobody,
+            ..*self
+        }
     }
 
     pub(super) fn stop_stuck(&mut self, why: Vec<Speech>, player: &mut Player) {

@@ -61,7 +61,7 @@ impl<F> SheetMaker<F> {
     /// `player` must be at the start of the lesson's run.
     pub fn new(lesson: Rc<Lesson>, player: &mut Player) -> Self {
         SheetMaker {
-            guide: Guide::begin_in_slices(lesson, player),
+            guide: Guide::begin_unattended(lesson, player),
             asking: None,
             is_step_done: false,
             shows_status: false,

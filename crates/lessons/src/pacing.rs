@@ -2,7 +2,7 @@
 //! without new text. The length of a wait depends on the protocol, the seed and the reader's actions, so both
 //! the preview and the pace are computed on a copy of the run.
 
-use super::guide::{Guide, State};
+use super::guide::{Audience, Guide, State};
 use super::said::{Said, Speech};
 use netsplit_engine::player::{Player, is_slice_over};
 
@@ -49,7 +49,7 @@ impl Guide {
     /// Looks ahead to find the first piece of text in a step that begins with a wait.
     pub(super) fn first_words(&self, player: &Player) -> Option<Preview> {
         // Playing a swarm twice would freeze the page.
-        if !self.moves_in_silence() || player.frame().is_swarm() {
+        if self.audience == Audience::Nobody || !self.moves_in_silence() || player.frame().is_swarm() {
             return None;
         }
         let (mut guide, mut trial) = self.trial(player);

@@ -1,6 +1,6 @@
 //! Questions that ask the reader to predict what the run will do next.
 
-use super::guide::{Answer, Guide, State};
+use super::guide::{Answer, Audience, Guide, State};
 use super::said::{self, Speech};
 use netsplit_engine::player::Player;
 use netsplit_lesson_format::{Action, Answers, Choice, Inline, Move, Question};
@@ -60,8 +60,11 @@ impl Guide {
         }
     }
 
-    /// Computes the outcome of the open question on a copy of the run.
+    /// Computes the outcome of the open question on a copy of the run, if anybody is waiting for the feedback.
     pub(super) fn try_out_question(&self, player: &Player) -> Outcome {
+        if self.audience == Audience::Nobody {
+            return Outcome { is_known: false, ..self.outcome_here(player.frame(), player) };
+        }
         let (mut guide, mut trial) = self.trial(player);
         guide.reply(Answer::Shown, &mut trial);
         while matches!(guide.state(), State::Moving(_)) && guide.skip_wait(&mut trial) {}

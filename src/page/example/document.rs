@@ -6,7 +6,7 @@ use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::{Scenario, ScenarioError};
 use netsplit_lessons::check::Finding;
-use netsplit_lessons::example::{Example, Playthrough, Step, link, read_lesson};
+use netsplit_lessons::example::{Ends, Example, Playthrough, Step, link, read_lesson};
 use netsplit_text::t;
 
 #[derive(Default)]
@@ -90,8 +90,8 @@ impl Document {
     }
 
     /// Returns the run at the end of each step that has been played.
-    pub fn ends(&self) -> &[Scenario] {
-        self.playthrough.as_ref().map_or(&[], Playthrough::ends)
+    pub fn ends(&self) -> Option<&Ends> {
+        self.playthrough.as_ref().map(Playthrough::ends)
     }
 
     /// Returns how the stage looks after a step or, if that hasn't been played, after the latest one that has.

@@ -264,7 +264,7 @@ impl ExampleEditor {
         playback.set_playing(false);
         self.kept_actions = actions(&run.inputs);
         mark_as_example(&mut playback.player_mut());
-        let is_shown = run_so_far(&playback.player()) == *run;
+        let is_shown = Scenario { digest: run.digest, ..run_so_far(&playback.player()) } == *run;
         if is_shown || replace_run(&mut playback.player_mut(), run).is_err() {
             return;
         }
@@ -285,7 +285,8 @@ impl ExampleEditor {
     fn serve_request(&mut self, playback: &mut Playback) {
         let is_waiting = match self.request {
             Some(Request::Visit(step)) => {
-                self.document.is_busy && step.is_some_and(|step| step >= self.document.ends().len())
+                let played = self.document.ends().map_or(0, |ends| ends.instants().len());
+                self.document.is_busy && step.is_some_and(|step| step >= played)
             }
             _ => self.document.is_busy || playback.is_catching_up(),
         };
@@ -293,8 +294,11 @@ impl ExampleEditor {
         self.history.note_run(&playback.player());
         match request {
             Request::Visit(step) => {
-                let run = step.map_or(self.document.start(), |step| self.document.ends().get(step));
-                if let Some(run) = run.cloned() {
+                let run = match step {
+                    Some(step) => self.document.ends().and_then(|ends| ends.get(step)),
+                    None => self.document.start().cloned(),
+                };
+                if let Some(run) = run {
                     if self.loose_run(playback).is_some() {
                         self.remember(Change::Edit);
                     }

@@ -87,13 +87,16 @@ impl ExampleEditor {
     }
 
     pub(super) fn add_step(&mut self, content: Content, playback: &mut Playback) {
-        let Some(mut example) = self.document.example.clone() else { return };
+        let Some((mut example, ends)) = self.document.example.clone().zip(self.document.ends()) else {
+            return;
+        };
         let is_question = !content.choices.is_empty();
         // The caption stays in its field until now, because the request might have been overtaken.
-        if let Some(rest) = self.caption.strip_prefix(&content.text) {
-            self.set_caption(rest.to_owned());
+        let rest = self.caption.strip_prefix(&content.text).map(str::to_owned);
+        let step = example.add_step(ends, &playback.player(), content);
+        if let Some(rest) = rest {
+            self.set_caption(rest);
         }
-        let step = example.add_step(self.document.ends(), &playback.player(), content);
         if is_question {
             // *Ask the class* is about to scroll out of view.
             self.focus = Some(step_id(step));

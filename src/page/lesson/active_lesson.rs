@@ -140,6 +140,7 @@ fn skip_to_step(guide: &mut Guide, player: &mut Player, step: usize, is_sliced: 
         match guide.state() {
             State::Stuck(_) => break,
             _ if is_sliced && is_slice_over() => return false,
+            _ if guide.step() + 1 < step.min(last) => guide.press_in_passing(player),
             _ => guide.press(player),
         }
     }

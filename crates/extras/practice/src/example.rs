@@ -7,7 +7,7 @@ use netsplit_catalogue::{examples, link, resolve};
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::{Scenario, payload};
 use netsplit_kit::script;
-use netsplit_lessons::example::{self, Choice, Content, Example, Start, run_so_far};
+use netsplit_lessons::example::{self, Choice, Content, Ends, Example, Start, run_so_far};
 use netsplit_sim::{Input, MessageId, Micros, NodeId, TimedInput, Value, When};
 use netsplit_text::t;
 use netsplit_time::clocks::{ShownClock, param};
@@ -27,14 +27,14 @@ pub fn address(task: Task, index: usize) -> Option<String> {
 
     let mut example = Example::new(&Start::of(asked.lab(), &run_so_far(&asked)));
     example.set_title(&task.kind.name());
-    let mut ends = Vec::new();
+    let mut ends = Ends::default();
     // The stage can't show the events that have yet to happen.
     let is_complete = asked.current_instant() == answered.current_instant();
     let words = diagram(&exercise).filter(|_| !is_complete).map(|it| it.description().join(" "));
     let situation = exercise.setting.iter().cloned().chain(words);
     for content in situation.map(Content::caption).chain([question(part, task.level)]) {
         example.add_step(&ends, &asked, content);
-        ends.push(run_so_far(&asked));
+        ends.push(&asked);
     }
     let answer = part.form.describe(part.model_answer());
     let solution = t!("Answer: {answer}. {reason}", answer, reason = verdict.explanation);

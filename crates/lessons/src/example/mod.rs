@@ -3,6 +3,7 @@
 //! The text is the only thing that is stored. Every edit returns a new text, and leaves alone whatever it doesn't
 //! understand.
 
+mod ends;
 pub mod link;
 mod playthrough;
 pub mod rewrite;
@@ -12,6 +13,7 @@ pub mod staging;
 mod start;
 mod step;
 
+pub use ends::Ends;
 pub use playthrough::{Playthrough, run_of, run_of_lesson};
 pub(crate) use start::explain;
 pub use start::{NodeForm, Start};
@@ -133,7 +135,7 @@ impl Example {
     ///
     /// If the instant lies within a step, that step is divided. If it isn't on the example's way at all, the new step
     /// begins a run of its own.
-    pub fn add_step(&mut self, ends: &[Scenario], player: &Player, content: Content) -> usize {
+    pub fn add_step(&mut self, ends: &Ends, player: &Player, content: Content) -> usize {
         let here = run_so_far(player);
         let lab = player.lab();
         if self.steps.is_empty() {
@@ -144,21 +146,24 @@ impl Example {
             self.steps.push(Step::new(script::from_start(lab, &here), content));
             return 0;
         }
-        let ends = &ends[..ends.len().min(self.steps.len())];
-        let passed = ends.iter().rposition(|end| script::leads_to(end, &here));
-        let place = passed.map_or(0, |passed| passed + 1);
-        let lines = match passed {
-            Some(passed) => script::between(lab, &ends[passed], &here),
+        let played = ends.instants().len().min(self.steps.len());
+        let earlier = ends.instants().take(played).enumerate().filter(|(_, end)| end.at <= here.shown.at);
+        let mut earlier = earlier.filter_map(|(step, _)| Some((step, ends.get(step)?)));
+        let passed = earlier.rfind(|(_, end)| script::leads_to(end, &here));
+        let place = passed.as_ref().map_or(0, |(step, _)| step + 1);
+        let lines = match &passed {
+            Some((_, end)) => script::between(lab, end, &here),
             None => script::from_start(lab, &here),
         };
         let next = self.steps.get_mut(place).zip(ends.get(place));
         match next {
             None if passed.is_some() => {}
-            Some((next, end)) if script::leads_to(&here, end) && next.can_be_divided() => {
-                next.set_script(script::between(lab, &here, end));
+            Some((next, end)) if script::leads_to(&here, &end) && next.can_be_divided() => {
+                next.set_script(script::between(lab, &here, &end));
             }
             _ => {
-                self.steps.push(Step::new(script::in_new_run(lab, ends.last(), &here), content));
+                let last = played.checked_sub(1).and_then(|step| ends.get(step));
+                self.steps.push(Step::new(script::in_new_run(lab, last.as_ref(), &here), content));
                 return self.steps.len() - 1;
             }
         }

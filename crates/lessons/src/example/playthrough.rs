@@ -1,6 +1,6 @@
 //! Plays an example from start to finish, to find the instant at which each step ends.
 
-use super::{read_lesson, run_so_far};
+use super::{Ends, read_lesson, run_so_far};
 use crate::check::Finding;
 use crate::{Guide, State, open, plain, slides};
 use netsplit_draw::stage::content::look::Highlights;
@@ -15,7 +15,7 @@ pub struct Playthrough {
     guide: Guide,
     player: Player,
     start: Scenario,
-    ends: Vec<Scenario>,
+    ends: Ends,
     highlights: Vec<Highlights>,
     is_over: bool,
 }
@@ -33,8 +33,8 @@ impl Playthrough {
     /// `player` must be at the start of the lesson's run.
     pub(crate) fn of(lesson: Lesson, mut player: Player) -> Self {
         let start = run_so_far(&player);
-        let guide = Guide::begin_in_slices(Rc::new(lesson), &mut player);
-        Playthrough { guide, player, start, ends: Vec::new(), highlights: Vec::new(), is_over: false }
+        let guide = Guide::begin_unattended(Rc::new(lesson), &mut player);
+        Playthrough { guide, player, start, ends: Ends::default(), highlights: Vec::new(), is_over: false }
     }
 
     /// Plays until the time slice is over. Returns whether the example has ended.
@@ -52,7 +52,7 @@ impl Playthrough {
                     );
                 }
                 State::Resting | State::Over => {
-                    self.ends.push(run_so_far(&self.player));
+                    self.ends.push(&self.player);
                     self.highlights.push(slides::highlights(&self.guide));
                     self.is_over = *self.guide.state() == State::Over;
                 }
@@ -84,8 +84,13 @@ impl Playthrough {
     }
 
     /// Returns the run at the end of each step that has been played.
-    pub fn ends(&self) -> &[Scenario] {
+    pub fn ends(&self) -> &Ends {
         &self.ends
+    }
+
+    /// Returns the run as far as it has been played.
+    pub fn run(&self) -> Scenario {
+        run_so_far(&self.player)
     }
 }
 
@@ -104,5 +109,5 @@ pub fn run_of(text: &str) -> Result<Scenario, Vec<Finding>> {
 pub fn run_of_lesson(lesson: Lesson) -> Result<Scenario, Finding> {
     let mut playthrough = Playthrough::new(lesson)?;
     while !playthrough.advance()? {}
-    Ok(playthrough.ends.pop().unwrap_or(playthrough.start))
+    Ok(playthrough.run())
 }

@@ -85,7 +85,7 @@ impl InlineExample {
         if !playthrough.advance().map_err(|why| describe(&why, self.added_lines))? {
             return Ok(None);
         }
-        let run = playthrough.ends().last().unwrap_or(playthrough.start());
+        let run = playthrough.run();
         let shown = match query::value(&self.query, "at") {
             // Delays at the start are part of the setup, so the reader's first action must come after them.
             None if run.inputs.first().is_some_and(is_initial_delay) => When::after_all_events_at(0),
@@ -95,7 +95,7 @@ impl InlineExample {
                 When::after_all_events_at(at.ok_or(t!("`at` must be a time in milliseconds, such as 700"))?)
             }
         };
-        Ok(Some(route::address(&Scenario { shown, run_check: None, ..run.clone() })))
+        Ok(Some(route::address(&Scenario { shown, digest: None, ..run })))
     }
 }
 

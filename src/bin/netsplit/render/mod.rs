@@ -80,8 +80,7 @@ fn highlights_at(lesson: Lesson, at: Micros) -> Result<Highlights, String> {
     let mut playthrough = Playthrough::new(lesson).map_err(|finding| finding.why)?;
     while !playthrough.advance().map_err(|finding| finding.why)? {}
     let ends = playthrough.ends();
-    let step =
-        ends.iter().rposition(|end| end.shown.at == at).or(ends.iter().position(|end| end.shown.at > at));
+    let step = ends.instants().rposition(|end| end.at == at).or(ends.instants().position(|end| end.at > at));
     let all = playthrough.highlights();
     Ok(step.map_or(all.last(), |step| all.get(step)).cloned().unwrap_or_default())
 }

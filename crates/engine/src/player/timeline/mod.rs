@@ -109,7 +109,7 @@ impl Timeline {
         let current = self.current_branch();
         let mut branch = current.fork_at(&self.playhead.shown, current.name.clone(), 0);
         branch.setup = current.setup.clone();
-        branch.inputs.clone_from(&current.inputs);
+        branch.inputs.extend_from_slice(&current.inputs[self.playhead.shown.inputs..]);
         branch.parent = None;
         branch.work = current.work;
         branch
@@ -366,28 +366,30 @@ impl Timeline {
 
     /// Saves the state of the run at the playhead.
     pub fn checkpoint(&self) -> Checkpoint {
+        let seen = self.playhead.shown.inputs;
         Checkpoint {
             branch: self.branches.current_index(),
             world: Rc::from(self.world().fork()),
-            inputs: self.current_branch().inputs.clone(),
-            seen: self.playhead.shown.inputs,
+            seen,
+            later_inputs: self.current_branch().inputs[seen..].to_vec(),
             work: self.current_branch().work,
         }
     }
 
     pub(super) fn restore_checkpoint(&mut self, checkpoint: &Checkpoint) {
-        let Checkpoint { branch, world, inputs, seen, work } = checkpoint;
+        let Checkpoint { branch, world, seen, later_inputs, work } = checkpoint;
         let when = world.when();
         self.branches.select(*branch);
         let branch = self.branches.current_mut();
-        branch.inputs.clone_from(inputs);
+        branch.inputs.truncate(*seen);
+        branch.inputs.extend_from_slice(later_inputs);
         if branch.is_freed() {
             branch.restart();
             branch.cursor = when;
             branch.simulate_until(when);
         }
         branch.inputs.truncate(*seen);
-        branch.inputs.extend_from_slice(&inputs[*seen..]);
+        branch.inputs.extend_from_slice(later_inputs);
         // The old future returns with its work, which might have come from a link and can't be chosen afresh.
         branch.work = None;
         branch.truncate(Replay { world: world.fork(), inputs: *seen });

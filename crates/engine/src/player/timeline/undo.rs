@@ -7,14 +7,14 @@ use std::rc::Rc;
 
 const UNDO_MAX: usize = 100;
 
-/// A saved state of a run that can be restored later.
+/// A saved state of a run. It can be restored as long as its branch's past, up to that state, stays as it is.
 #[derive(Clone)]
 pub struct Checkpoint {
     pub(super) branch: usize,
     pub(super) world: Rc<dyn Sim>,
-    pub(super) inputs: Vec<TimedInput>,
-    /// How many of the inputs the world has received.
+    /// How many of the branch's inputs the world has received.
     pub(super) seen: usize,
+    pub(super) later_inputs: Vec<TimedInput>,
     pub(super) work: Option<WorkSchedule>,
 }
 
