@@ -136,6 +136,7 @@ impl Source {
             | ["crates", "labs", .., "main.rs"]
             | ["crates", "engine" | "catalogue", "src", "lib.rs"] => ("", &[][..]),
             ["crates", "sim", "tests", ..] => ("sim tests", &[][..]),
+            ["crates", "lessons", "tests", ..] => ("lesson tests", &[][..]),
             ["crates", "labs", _, "tests", ..] => ("lab tests", &[][..]),
             ["crates", "labs", ref within @ ..] => ("protocols", within),
             ["crates", "extras", "practice", "src", "draw", ref within @ ..] => ("practice-draw", within),
