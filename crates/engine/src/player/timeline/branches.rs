@@ -81,7 +81,8 @@ impl Branches {
     }
 
     /// Shrinks the other branches so that their combined details don't exceed the limit for the current
-    /// branch, and their worlds fit into their share of the memory. The newest branches keep the most.
+    /// branch, and their worlds fit into their share of the memory. The read-only branch keeps the most,
+    /// because a lesson returns to it after every task, and then the newest ones.
     pub(super) fn shrink_others(&mut self, history: &mut UndoHistory) {
         let (mut events, mut bytes) = match self.current().setup.lab.capabilities.event_cost {
             EventCost::Memoised => (DETAILED_MEMOISED_EVENTS_MAX / 2, INACTIVE_BRANCHES_BYTES / 2),
@@ -89,7 +90,9 @@ impl Branches {
                 (DETAILED_EVENTS_MAX, INACTIVE_BRANCHES_BYTES)
             }
         };
-        for index in (0..self.all.len()).rev().filter(|index| *index != self.current) {
+        let read_only = self.read_only.filter(|index| *index < self.all.len());
+        let others = (0..self.all.len()).rev().filter(|index| Some(*index) != read_only);
+        for index in read_only.into_iter().chain(others).filter(|index| *index != self.current) {
             let memo_bytes = self.all[index].memo_bytes_beyond(&self.all[self.current]);
             let branch = &mut self.all[index];
             events = branch.free_details_beyond(events);
