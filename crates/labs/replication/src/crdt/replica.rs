@@ -221,7 +221,7 @@ fn receive(operation: &Rc<Operation>, cx: &mut Context) {
 
     let after = &cx.disk.note;
     let old_title = before.note.title.value();
-    let mut concurrent = before.log.iter().filter(|old| !operation.past.contains(old.dot));
+    let mut concurrent = missing(&before.log, &before.known, &operation.past, |old| old.dot).into_iter();
     match &operation.update {
         Update::Delete { letters, text } if !before.note.text.shows_any(letters) => {
             narrate!(cx, story::BOTH_DELETED, author, brief(text));

@@ -46,10 +46,48 @@ pub struct Letter {
     deletions: SmallVec<Dot, 1>,
 }
 
+impl Letter {
+    fn is_visible(&self, restored: &VersionSet) -> bool {
+        self.deletions.iter().all(|deletion| restored.contains(*deletion))
+    }
+}
+
+/// Neighbouring letters. After a few minutes most letters are tombstones, so a search skips whole chunks if it can.
+/// The summaries for that follow from the letters, and don't count towards the size of a message.
+#[derive(Clone, Debug, Default, Serialize)]
+#[serde(transparent)]
+struct Chunk {
+    letters: Rc<Vec<Letter>>,
+    #[serde(skip)]
+    has_visible: bool,
+    /// The highest count in the letters' ids.
+    #[serde(skip)]
+    count_max: u32,
+}
+
+impl Chunk {
+    fn new(letters: &[Letter], restored: &VersionSet) -> Self {
+        let mut chunk = Chunk { letters: Rc::new(letters.to_vec()), ..Chunk::default() };
+        chunk.summarise(restored);
+        chunk
+    }
+
+    /// Call this after every change to the letters or to `restored`.
+    fn summarise(&mut self, restored: &VersionSet) {
+        self.has_visible = self.letters.iter().any(|letter| letter.is_visible(restored));
+        self.count_max = self.letters.iter().map(|letter| letter.stamp.count).max().unwrap_or(0);
+    }
+
+    fn has_any(&self, runs: &[Run]) -> bool {
+        runs.iter().any(|run| run.first.count <= self.count_max)
+            && self.letters.iter().any(|letter| within(runs, letter.stamp))
+    }
+}
+
 /// The text. Cheap to clone: letters are shared until they change.
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Text {
-    letters: Vec<Rc<Vec<Letter>>>,
+    chunks: Vec<Chunk>,
     /// For each device, the timestamp count of the newest letter received from it.
     newest: SortedMap<NodeId, u32>,
     /// Deletions that have been undone.
@@ -59,17 +97,18 @@ pub struct Text {
 impl Text {
     /// All letters in order, including tombstones.
     pub fn letters(&self) -> impl Iterator<Item = &Letter> {
-        self.letters.iter().flat_map(|chunk| chunk.iter())
+        self.chunks.iter().flat_map(|chunk| chunk.letters.iter())
     }
 
     /// Whether this letter is visible.
     pub fn shows(&self, letter: &Letter) -> bool {
-        letter.deletions.iter().all(|deletion| self.restored.contains(*deletion))
+        letter.is_visible(&self.restored)
     }
 
     /// The visible letters.
     pub fn shown(&self) -> impl Iterator<Item = &Letter> {
-        self.letters().filter(|letter| self.shows(letter))
+        let chunks = self.chunks.iter().filter(|chunk| chunk.has_visible);
+        chunks.flat_map(|chunk| chunk.letters.iter()).filter(|letter| self.shows(letter))
     }
 
     /// Whether any of these letters is visible.
@@ -101,11 +140,10 @@ impl Text {
     /// Inserts `text` after the letter `after`, or at the start. Concurrent insertions at the same position
     /// are ordered newest first on every replica. With `by_stamp` off, the last to arrive comes first.
     pub fn insert(&mut self, after: Option<Stamp>, first: Stamp, text: &str, by_stamp: bool) {
-        let behind = |after: Stamp| self.letters().position(|letter| letter.stamp == after);
         // If the letter to insert after is missing, the new letters go at the end.
-        let mut place = after.map_or(0, |after| behind(after).map_or(usize::MAX, |place| place + 1));
+        let mut place = after.map_or(0, |after| self.place_of(after).map_or(usize::MAX, |place| place + 1));
         if by_stamp && place != usize::MAX {
-            place += self.letters().skip(place).take_while(|letter| letter.stamp > first).count();
+            place += self.letters_from(place).take_while(|letter| letter.stamp > first).count();
         }
         let letter =
             |(count, letter)| Letter { stamp: Stamp { count, ..first }, letter, deletions: SmallVec::new() };
@@ -117,45 +155,72 @@ impl Text {
         self.splice(place, letters);
     }
 
-    /// Inserts letters at an index that counts tombstones too, or at the end if the index is out of range.
-    fn splice(&mut self, place: usize, letters: Vec<Letter>) {
-        if self.letters.is_empty() {
-            self.letters.push(Rc::default());
-        }
-        let mut chunk = 0;
+    /// Returns a letter's index, which counts tombstones too.
+    fn place_of(&self, stamp: Stamp) -> Option<usize> {
         let mut before = 0;
-        while chunk + 1 < self.letters.len() && before + self.letters[chunk].len() < place {
-            before += self.letters[chunk].len();
+        for chunk in &self.chunks {
+            if stamp.count <= chunk.count_max
+                && let Some(place) = chunk.letters.iter().position(|letter| letter.stamp == stamp)
+            {
+                return Some(before + place);
+            }
+            before += chunk.letters.len();
+        }
+        None
+    }
+
+    fn letters_from(&self, place: usize) -> impl Iterator<Item = &Letter> {
+        let (chunk, offset) = self.locate(place);
+        self.chunks[chunk..].iter().flat_map(|chunk| chunk.letters.iter()).skip(offset)
+    }
+
+    /// Returns the first chunk that reaches up to an index, or else the last one, and the index within that chunk.
+    fn locate(&self, mut place: usize) -> (usize, usize) {
+        let mut chunk = 0;
+        while chunk + 1 < self.chunks.len() && self.chunks[chunk].letters.len() < place {
+            place -= self.chunks[chunk].letters.len();
             chunk += 1;
         }
-        let into = Rc::make_mut(&mut self.letters[chunk]);
-        let at = (place - before).min(into.len());
+        (chunk, place)
+    }
+
+    /// Inserts letters at an index that counts tombstones too, or at the end if the index is out of range.
+    fn splice(&mut self, place: usize, letters: Vec<Letter>) {
+        if self.chunks.is_empty() {
+            self.chunks.push(Chunk::default());
+        }
+        let (chunk, offset) = self.locate(place);
+        let into = Rc::make_mut(&mut self.chunks[chunk].letters);
+        let at = offset.min(into.len());
         into.splice(at..at, letters);
         if into.len() > 2 * CHUNK {
-            let parts: Vec<Rc<Vec<Letter>>> = into.chunks(CHUNK).map(|part| Rc::new(part.to_vec())).collect();
-            self.letters.splice(chunk..=chunk, parts);
+            let parts: Vec<Chunk> = into.chunks(CHUNK).map(|part| Chunk::new(part, &self.restored)).collect();
+            self.chunks.splice(chunk..=chunk, parts);
+        } else {
+            self.chunks[chunk].summarise(&self.restored);
         }
     }
 
     /// Turns letters into tombstones, or removes them entirely if `marked` is off.
     pub fn delete(&mut self, runs: &[Run], deletion: Dot, marked: bool) {
-        for chunk in &mut self.letters {
-            if !chunk.iter().any(|letter| within(runs, letter.stamp)) {
-                continue;
-            }
-            let chunk = Rc::make_mut(chunk);
+        for chunk in self.chunks.iter_mut().filter(|chunk| chunk.has_any(runs)) {
+            let letters = Rc::make_mut(&mut chunk.letters);
             if marked {
-                let those = chunk.iter_mut().filter(|letter| within(runs, letter.stamp));
+                let those = letters.iter_mut().filter(|letter| within(runs, letter.stamp));
                 those.for_each(|letter| add(&mut letter.deletions, deletion));
             } else {
-                chunk.retain(|letter| !within(runs, letter.stamp));
+                letters.retain(|letter| !within(runs, letter.stamp));
             }
+            chunk.summarise(&self.restored);
         }
     }
 
     /// Undoes a deletion. Letters that another operation has also deleted stay deleted.
     pub fn restore(&mut self, deletion: Dot) {
         self.restored.add(deletion);
+        for chunk in &mut self.chunks {
+            chunk.summarise(&self.restored);
+        }
     }
 
     /// Whether this replica has ever received the letter.
@@ -199,12 +264,12 @@ impl Text {
             }
         }
         drop((mine, other));
-        self.letters = merged.chunks(CHUNK).map(|part| Rc::new(part.to_vec())).collect();
         for (node, newest) in &theirs.newest {
             let mine = self.newest.get_or_insert_default(*node);
             *mine = (*mine).max(*newest);
         }
         self.restored.join(&theirs.restored);
+        self.chunks = merged.chunks(CHUNK).map(|part| Chunk::new(part, &self.restored)).collect();
     }
 }
 

@@ -3,6 +3,7 @@
 mod example;
 mod judge;
 mod status;
+mod text;
 
 use netsplit_kit::script::run_command;
 use netsplit_replication::crdt::lab::{CODE, FACTORY};
