@@ -67,9 +67,12 @@ pub fn depth(chain: &Chain, end: Hash, payment: &Payment) -> u64 {
 /// Returns whether the payments in `block` are valid: each is signed by the coin's owner, and no coin is
 /// spent twice. Of two conflicting payments, the earlier one counts (§2).
 pub fn allows(chain: &Chain, block: &Block) -> bool {
-    block.payments.iter().enumerate().all(|(place, payment)| {
-        let before = block.payments[..place].iter().rev().find(|before| before.coin == payment.coin);
-        let owner = before.map_or_else(|| owner(chain, block.prev, payment.coin), after);
-        owner == (payment.by, payment.after)
-    })
+    let mut payments = block.payments.iter().enumerate();
+    payments.all(|(place, payment)| can_follow(chain, block.prev, &block.payments[..place], payment))
+}
+
+/// Returns whether `payment` is valid in a block that follows `prev`, after the block's `earlier` payments.
+pub fn can_follow(chain: &Chain, prev: Hash, earlier: &[Payment], payment: &Payment) -> bool {
+    let before = earlier.iter().rfind(|before| before.coin == payment.coin);
+    before.map_or_else(|| owner(chain, prev, payment.coin), after) == (payment.by, payment.after)
 }

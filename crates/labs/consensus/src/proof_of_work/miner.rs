@@ -1,6 +1,6 @@
 //! A miner (§5), which collects payments into a block, searches for a proof of work and broadcasts the block.
 
-use super::chain::allows;
+use super::chain::can_follow;
 use super::peer::switch_to_chain;
 use super::timestamps::next_timestamp;
 use super::work::{difficulty, find, next_target};
@@ -66,11 +66,13 @@ impl Miner {
         };
 
         let own = self.heist.payment(cx).into_iter().chain(byzantine::theft(height, cx));
+        let mut is_valid = true;
         for payment in own.chain(peer.payments.iter().copied()) {
-            block.payments.push(payment);
+            let stays_valid = is_valid && can_follow(&cx.disk.chain, block.prev, &block.payments, &payment);
             let is_loot = cx.fault.is_some() && payment.to == cx.me && payment.by == cx.me;
-            if !allows(&cx.disk.chain, &block) && !is_loot {
-                block.payments.pop();
+            if stays_valid || is_loot {
+                block.payments.push(payment);
+                is_valid = stays_valid;
             }
         }
         block
