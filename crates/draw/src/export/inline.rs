@@ -1,8 +1,9 @@
 //! Turns a drawing into plain SVG 1.1: its styles become attributes, and what only the page needs is dropped.
 
-use super::style::{Element, PAINT_ORDER, PRESENTATION, Pairs, Sheet, expand, get};
+use super::style::{self, Element, PAINT_ORDER, PRESENTATION, Pairs, Sheet, expand, get};
 use crate::markup::{self, Markup};
 use std::borrow::Cow;
+use std::cell::RefCell;
 
 /// The attributes to keep. Geometry attributes always apply, and presentation attributes apply unless a sheet
 /// overrides them.
@@ -37,9 +38,31 @@ const KEPT: [&str; 26] = [
 
 type Attributes = Vec<(&'static str, Cow<'static, str>)>;
 
-/// Applies a style sheet to drawings. It remembers each style, because an animation asks for the same ones in every frame.
-pub struct Inliner<'t> {
-    sheet: Sheet<'t>,
+type Sheets = &'static [&'static str];
+
+thread_local! {
+    /// Reading the sheets takes longer than drawing a figure, and an exam has hundreds of figures.
+    static INLINERS: RefCell<Vec<Inliner>> = const { RefCell::new(Vec::new()) };
+}
+
+/// Calls `work` with the inliner that styles drawings as if they were inside an `<svg>` with this `class`.
+pub fn with_inliner<T>(sheets: Sheets, dark: bool, class: &str, work: impl FnOnce(&mut Inliner) -> T) -> T {
+    INLINERS.with_borrow_mut(|all| {
+        let known =
+            all.iter().position(|it| it.dark == dark && it.root.class == class && it.sheets == sheets);
+        let nth = known.unwrap_or_else(|| {
+            all.push(Inliner::new(sheets, dark, class));
+            all.len() - 1
+        });
+        work(&mut all[nth])
+    })
+}
+
+/// Applies style sheets to drawings. It remembers each style, because the next drawing asks for the same ones.
+pub struct Inliner {
+    sheets: Sheets,
+    dark: bool,
+    sheet: Sheet<'static>,
     root: Style,
 }
 
@@ -68,12 +91,12 @@ impl Style {
     }
 }
 
-impl<'t> Inliner<'t> {
-    /// Styles drawings with the sheets in `css`, as if they were inside an `<svg>` with this `class`.
-    pub fn new(css: &'t str, dark: bool, class: &str) -> Self {
-        let sheet = Sheet::read(css, dark);
+impl Inliner {
+    fn new(sheets: Sheets, dark: bool, class: &str) -> Self {
+        // The sheet borrows its text, and there are only a few inliners, which last as long as their thread.
+        let sheet = Sheet::read(style::text(sheets).leak(), dark);
         let root = Style::new(&sheet, &Element { tag: "svg", class, parent: None }, "svg", &sheet.tokens);
-        Inliner { sheet, root }
+        Inliner { sheets, dark, sheet, root }
     }
 
     /// Returns the value of a design token, such as `--paper`.

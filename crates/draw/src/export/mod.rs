@@ -30,7 +30,7 @@ use super::markup::Markup;
 use super::numbers::{fixed, px};
 use super::stage::content::look::Highlights;
 use super::stage::static_figure as stage;
-use inline::Inliner;
+use inline::with_inliner;
 use netsplit_engine::player::Player;
 use netsplit_sim::{FormattedMs, Micros, SWARM_THRESHOLD};
 use netsplit_text::{t, tn, tr};
@@ -225,14 +225,14 @@ pub fn picture(
 
 /// Serialises a part as an SVG group, including its background.
 fn written(part: &Part, dark: bool, width: f64, top: f64) -> String {
-    let css = style::text(part.sheets);
-    let mut inliner = Inliner::new(&css, dark, part.class);
-    let drawing = write::xml(&inliner.inline(&part.drawing));
-    format!(
-        "<g transform=\"translate(0 {})\">\n<rect width=\"{}\" height=\"{}\" fill=\"{}\"/>\n{drawing}</g>\n",
-        px(top),
-        px(width),
-        px(part.height),
-        inliner.token(part.ground).unwrap_or("none")
-    )
+    with_inliner(part.sheets, dark, part.class, |inliner| {
+        let drawing = write::xml(&inliner.inline(&part.drawing));
+        format!(
+            "<g transform=\"translate(0 {})\">\n<rect width=\"{}\" height=\"{}\" fill=\"{}\"/>\n{drawing}</g>\n",
+            px(top),
+            px(width),
+            px(part.height),
+            inliner.token(part.ground).unwrap_or("none")
+        )
+    })
 }

@@ -98,7 +98,10 @@ impl Playback for ExamplePlayback {
         } else if self.guide.is_under_way() {
             self.play(seconds);
         } else if self.reading > 0.0 || self.resting < LOOKING_SECONDS {
-            self.player.pace.set_playing(false);
+            // Pausing counts as a change, after which the frame would have to be drawn again.
+            if self.player.pace.is_playing() {
+                self.player.pace.set_playing(false);
+            }
             self.resting += seconds;
         } else if *self.guide.state() != State::Over {
             self.press();

@@ -80,6 +80,17 @@ pub struct Animation {
     moving_frames: usize,
     frames_drawn: usize,
     description: String,
+    latest: Option<(Showing, Frame)>,
+}
+
+/// What a frame is drawn from. It stays the same while a caption is being read, which is most of an example's time.
+#[derive(PartialEq)]
+struct Showing {
+    changes: u64,
+    time_us: f64,
+    speed: f64,
+    light: Highlights,
+    narration: Narration,
 }
 
 /// Which words the frames have.
@@ -150,6 +161,7 @@ impl Animation {
             moving_frames,
             frames_drawn: 0,
             description: captions.join(" "),
+            latest: None,
         })
     }
 
@@ -180,9 +192,20 @@ impl Iterator for Animation {
             advance_one_frame(&mut *self.playback);
         }
         self.frames_drawn += 1;
-        let narration = self.words.narration(&*self.playback);
-        let light = self.playback.highlights(&self.light);
-        Some(self.screen.draw(&self.playback.player().moment(), &light, &narration))
+        let player = self.playback.player();
+        let showing = Showing {
+            changes: player.change_counter(),
+            time_us: player.timeline.playhead.time_us(),
+            speed: player.pace.speed(),
+            narration: self.words.narration(&*self.playback),
+            light: self.playback.highlights(&self.light),
+        };
+        let frame = match self.latest.take() {
+            Some((shown, frame)) if shown == showing && !self.screen.is_settling() => frame,
+            _ => self.screen.draw(&player.moment(), &showing.light, &showing.narration),
+        };
+        self.latest = Some((showing, frame.clone()));
+        Some(frame)
     }
 }
 

@@ -9,7 +9,7 @@ pub use super::paragraph::Span;
 pub use narration::{Bands, Narration};
 pub use smil::AnimatedSvg;
 
-use super::inline::Inliner;
+use super::inline::with_inliner;
 use super::{FigureOptions, SvgFile, document, stage_class, style, write};
 use crate::markup::{Element, Markup};
 use crate::numbers::translate;
@@ -18,17 +18,15 @@ use crate::stage::camera::Camera;
 use crate::stage::content::look::Highlights;
 use crate::stage::static_figure::INSETS;
 use netsplit_engine::moment::Moment;
-use std::sync::LazyLock;
+use std::rc::Rc;
 
 /// How long each frame is shown, in hundredths of a second, which is a GIF's unit.
 pub const FRAME_CENTISECONDS: u16 = 8;
 pub const FRAME_SECONDS: f64 = FRAME_CENTISECONDS as f64 / 100.0;
 
-static STAGE_CSS: LazyLock<String> = LazyLock::new(|| style::text(&style::STAGE));
-
 /// One picture of an animation.
 #[derive(Clone, Debug, PartialEq)]
-pub struct Frame(pub(super) Vec<Markup>);
+pub struct Frame(pub(super) Rc<[Markup]>);
 
 impl Frame {
     /// Returns the frame as a still. `how` must be that of its [`Screen`].
@@ -42,19 +40,13 @@ pub struct Screen {
     how: FigureOptions,
     bands: Bands,
     camera: Camera,
-    inliner: Inliner<'static>,
 }
 
 impl Screen {
     /// `how` gives the size of the whole frame. The stage gets the height that the `bands` leave.
     pub fn new(how: &FigureOptions, bands: Bands) -> Self {
         let size = (how.size.0, bands.stage_height(how));
-        Screen {
-            how: *how,
-            bands,
-            camera: Camera::new(Viewport { size, insets: INSETS, big: how.big }),
-            inliner: Inliner::new(&STAGE_CSS, how.dark, stage_class(how.big)),
-        }
+        Screen { how: *how, bands, camera: Camera::new(Viewport { size, insets: INSETS, big: how.big }) }
     }
 
     /// Draws the frame that comes [`FRAME_SECONDS`] after the previous one.
@@ -68,6 +60,14 @@ impl Screen {
             .child(Element::rect(0.0, 0.0, width, height).attribute("fill", "var(--paper)"))
             .child(stage)
             .child(narration.draw(self.bands, &self.how));
-        Frame(self.inliner.inline(&whole.into()))
+        let class = stage_class(self.how.big);
+        Frame(
+            with_inliner(&style::STAGE, self.how.dark, class, |inliner| inliner.inline(&whole.into())).into(),
+        )
+    }
+
+    /// Whether the next frame can differ from the latest one even if it is drawn from the same arguments.
+    pub fn is_settling(&self) -> bool {
+        self.camera.is_settling()
     }
 }

@@ -31,7 +31,7 @@ pub struct AnimatedSvg {
 
 impl AnimatedSvg {
     pub fn add(&mut self, frame: Frame) {
-        self.tracks.add(self.frames, &frame.0);
+        self.tracks.add(self.frames, &frame.0, self.last.as_ref().map_or(&[], |last| &last.0));
         self.frames += 1;
         self.last = Some(frame);
     }
@@ -39,7 +39,7 @@ impl AnimatedSvg {
     /// Returns the file. With `follows_scheme`, light frames turn dark if the reader's colour scheme is.
     pub fn finish(self, how: &FigureOptions, [title, about]: [&str; 2], follows_scheme: bool) -> SvgFile {
         let mut still = Tracks::default();
-        still.add(0, self.last.as_ref().map_or(&[], |frame| &frame.0));
+        still.add(0, self.last.as_ref().map_or(&[], |frame| &frame.0), &[]);
         let mut writer = Writer::default();
         writer.out += "<g id=\"still\">\n";
         writer.tracks(&still, std::slice::from_ref(&(0..1)));

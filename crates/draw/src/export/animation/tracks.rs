@@ -78,20 +78,25 @@ impl Track {
         self.showings.last().filter(|last| last.frames().end == frame)?.poses.last()
     }
 
-    fn show(&mut self, frame: usize, posed: Posed) {
+    /// `previous` are the shape's children in the frame before.
+    fn show(&mut self, frame: usize, posed: Posed, previous: &[Markup]) {
         match self.showings.last_mut().filter(|last| last.frames().end == frame) {
             Some(last) => last.poses.push(posed.pose),
             None => self.showings.push(Showing { start: frame, poses: vec![posed.pose] }),
         }
-        self.children.add(frame, posed.children);
+        self.children.add(frame, posed.children, previous);
     }
 }
 
 impl Tracks {
-    /// Adds the group's children in the next frame.
-    pub fn add(&mut self, frame: usize, nodes: &[Markup]) {
-        let mut shapes = Vec::new();
-        collect(nodes, &mut shapes);
+    /// Adds the group's children in the next frame. `previous` are its children in the frame before.
+    pub fn add(&mut self, frame: usize, nodes: &[Markup], previous: &[Markup]) {
+        // Most groups stay as they are, and comparing them is much quicker than matching their shapes.
+        if nodes == previous {
+            return self.hold(frame);
+        }
+        let shapes: Vec<Posed> = elements(nodes).into_iter().map(posed).collect();
+        let previous_children = self.previous_children(frame, previous);
         let continued = self.continued(frame, &shapes);
         let mut old = std::mem::take(&mut self.0).into_iter();
         let mut passed = 0;
@@ -107,14 +112,34 @@ impl Tracks {
             };
             self.0.extend(old.by_ref().take(skipped + 1));
             passed += skipped + 1;
-            self.0.last_mut().expect("its track has just been moved here").show(frame, posed);
+            let track = self.0.last_mut().expect("its track has just been moved here");
+            track.show(frame, posed, previous_children[passed - 1]);
         }
         self.0.extend(old);
     }
 
+    /// Keeps the shapes of the frame before on the screen.
+    fn hold(&mut self, frame: usize) {
+        for track in &mut self.0 {
+            if let Some(pose) = track.pose_before(frame).cloned()
+                && let Some(last) = track.showings.last_mut()
+            {
+                last.poses.push(pose);
+                track.children.hold(frame);
+            }
+        }
+    }
+
+    /// Returns the children that each track had among the `previous` frame's nodes.
+    fn previous_children<'a>(&self, frame: usize, previous: &'a [Markup]) -> Vec<&'a [Markup]> {
+        let mut shown = elements(previous).into_iter();
+        let element = |track: &Track| track.pose_before(frame).and_then(|_| shown.next());
+        self.0.iter().map(element).map(|element| element.map_or(&[][..], children)).collect()
+    }
+
     fn start(frame: usize, Posed { shape, pose, children: nodes }: Posed) -> Track {
         let mut children = Tracks::default();
-        children.add(frame, nodes);
+        children.add(frame, nodes, &[]);
         Track { shape, showings: vec![Showing { start: frame, poses: vec![pose] }], children }
     }
 
@@ -169,22 +194,28 @@ fn is_near(one: &Pose, other: &Pose) -> bool {
 }
 
 /// Lists the shapes among `nodes`. A group that does nothing is replaced by its children.
-fn collect<'a>(nodes: &'a [Markup], out: &mut Vec<Posed<'a>>) {
+fn elements(nodes: &[Markup]) -> Vec<&Element> {
+    let mut out = Vec::new();
     for node in nodes {
         match node {
             Markup::Element(group) if group.tag == "g" && group.attributes.is_empty() => {
-                collect(&group.children, out);
+                out.extend(elements(&group.children));
             }
-            Markup::Element(element) => out.push(posed(element)),
-            Markup::List(list) => collect(list, out),
+            Markup::Element(element) => out.push(element),
+            Markup::List(list) => out.extend(elements(list)),
             Markup::Text(_) => {}
         }
     }
+    out
+}
+
+/// Only the children of a group have tracks of their own.
+fn children(element: &Element) -> &[Markup] {
+    if element.tag == "g" { &element.children } else { &[] }
 }
 
 fn posed(element: &Element) -> Posed<'_> {
-    let is_group = element.tag == "g";
-    let content = if is_group { String::new() } else { xml(&element.children) };
+    let content = if element.tag == "g" { String::new() } else { xml(&element.children) };
     let mut identity = [element.tag, element.key.as_deref().unwrap_or_default(), &content].join("\n");
     let mut fixed = Vec::new();
     let mut channels = Vec::new();
@@ -208,7 +239,7 @@ fn posed(element: &Element) -> Posed<'_> {
     }
     let shape =
         Shape { tag: element.tag, fixed, channels, content, has_key: element.key.is_some(), identity };
-    Posed { shape, pose: pose.into(), children: if is_group { &element.children } else { &[] } }
+    Posed { shape, pose: pose.into(), children: children(element) }
 }
 
 fn is_in_number(letter: char) -> bool {
@@ -256,8 +287,10 @@ mod tests {
     /// Returns each track's text and the frames in which it shows, from back to front.
     fn tracks(frames: &[Vec<Markup>]) -> Vec<String> {
         let mut tracks = Tracks::default();
+        let mut previous: &[Markup] = &[];
         for (frame, nodes) in frames.iter().enumerate() {
-            tracks.add(frame, nodes);
+            tracks.add(frame, nodes, previous);
+            previous = nodes;
         }
         let frames = |track: &Track| track.showings.iter().map(Showing::frames).collect::<Vec<_>>();
         tracks.0.iter().map(|track| format!("{} {:?}", track.shape.content, frames(track))).collect()
@@ -267,6 +300,20 @@ mod tests {
     fn a_shape_that_returns_has_one_track() {
         let both = vec![label("a", 0.0), label("b", 0.0)];
         assert_eq!(tracks(&[both.clone(), vec![label("b", 0.0)], both]), ["a [0..1, 2..3]", "b [0..3]"]);
+    }
+
+    #[test]
+    fn an_unchanged_group_stays_on_the_screen_while_its_sibling_changes() {
+        let group = |id: &'static str, text| Element::new("g").attribute("id", id).child(label(text, 0.0));
+        let frames = [["a", "a"], ["a", "b"], ["b", "b"], ["b", "b"]]
+            .map(|[one, two]| [Markup::from(group("one", one)), group("two", two).into()]);
+        let mut tracks = Tracks::default();
+        for (frame, nodes) in frames.iter().enumerate() {
+            tracks.add(frame, nodes, frame.checked_sub(1).map_or(&[], |before| &frames[before]));
+        }
+        let labels = tracks.0.iter().flat_map(|group| &group.children.0);
+        let shown: Vec<_> = labels.map(|it| (it.shape.content.as_str(), it.showings[0].frames())).collect();
+        assert_eq!(shown, [("b", 2..4), ("a", 0..2), ("b", 1..4), ("a", 0..1)]);
     }
 
     #[test]

@@ -27,7 +27,7 @@ pub enum Past {
 }
 
 /// The labels of the frames so far. Whoever draws an animation hands it from one drawing to the next.
-#[derive(Clone, Debug, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct LabelHistory {
     /// The time of the previous frame, in µs.
     time_us: Option<f64>,
