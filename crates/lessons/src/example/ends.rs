@@ -28,7 +28,7 @@ impl Ends {
         let inputs = player.timeline.applied_inputs();
         match self.runs.last_mut() {
             Some((run, of)) if *of == branch => run.inputs.extend_from_slice(&inputs[run.inputs.len()..]),
-            _ => self.runs.push((Scenario { digest: None, ..run_so_far(player) }, branch)),
+            _ => self.runs.push((Scenario { run_check: None, ..run_so_far(player) }, branch)),
         }
         self.ends.push(End {
             run: self.runs.len() - 1,
@@ -37,7 +37,7 @@ impl Ends {
         });
     }
 
-    /// Returns the run at the end of a step. It has no digest, because that would mean hashing the world at every step.
+    /// Returns the run at the end of a step. It has no check, so it is no recording.
     pub fn get(&self, step: usize) -> Option<Scenario> {
         let end = self.ends.get(step)?;
         let mut run = self.runs[end.run].0.clone();

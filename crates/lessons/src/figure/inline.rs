@@ -95,7 +95,7 @@ impl InlineExample {
                 When::after_all_events_at(at.ok_or(t!("`at` must be a time in milliseconds, such as 700"))?)
             }
         };
-        Ok(Some(route::address(&Scenario { shown, digest: None, ..run })))
+        Ok(Some(route::address(&Scenario { shown, run_check: None, ..run })))
     }
 }
 
