@@ -4,7 +4,6 @@
 use super::ids::format_decimal;
 use crate::{GivenLine, Site};
 use netsplit_text::{Label, marked, t};
-use std::rc::Rc;
 
 /// The unit of a parameter's stored integer.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -224,7 +223,7 @@ pub trait Config: Clone + Default + 'static {
     /// Sets `key` to `value`, which must be within range. Returns `false` if there is no such key.
     fn set(&mut self, key: &str, value: i64) -> bool;
     /// Takes note of the sites that a run was given, if the protocol depends on them.
-    fn set_sites(&mut self, _sites: &Rc<[Site]>) {}
+    fn set_sites(&mut self, _sites: &[Site]) {}
     /// Describes the conflict between the current values, if there is one.
     fn describe_conflict(&self) -> Option<String> {
         None
@@ -319,24 +318,25 @@ macro_rules! choices {
 /// `150_000` with `Unit::Ms` appears as 150 ms.
 ///
 /// `how` is `live`, `restart` or `rule`. A final `pub mod param;` declares a module with a key for each
-/// parameter: see [`Setting`](crate::Setting). `with sites;` after the parameters adds a field with the run's sites.
+/// parameter: see [`Setting`](crate::Setting). `with sites: Type;` after the parameters adds a field that is made
+/// `From` the run's sites.
 #[macro_export]
 macro_rules! config {
     ($(#[$doc:meta])* pub struct $name:ident { $(
         $key:ident: $kind:ident = $default:expr $(, $min:literal..=$max:literal, $units:ident::$unit:ident)?,
         $how:ident, $label:literal, $about:literal;
-    )* } $(with $sites:ident;)? $(conflict $conflict:expr;)? $(pub mod $module:ident;)?) => {
+    )* } $(with $sites:ident: $layout:ty;)? $(conflict $conflict:expr;)? $(pub mod $module:ident;)?) => {
         $crate::config!(@keys [$($module)?] $($key $about [$kind $($unit)?])*);
         $(#[$doc])*
         #[derive(Clone, Debug, PartialEq, serde::Serialize)]
         #[serde(crate = "serde")] // Also finds a `serde` that is imported from `netsplit-harness`.
         pub struct $name {
             $(#[doc = $about] pub $key: $kind,)*
-            $(#[doc = "The sites that the run was given."] #[serde(skip)] pub $sites: std::rc::Rc<[$crate::Site]>,)?
+            $(#[doc = "The sites that the run was given."] #[serde(skip)] pub $sites: $layout,)?
         }
         impl Default for $name {
             fn default() -> Self {
-                $name { $($key: $default,)* $($sites: std::rc::Rc::default(),)? }
+                $name { $($key: $default,)* $($sites: <$layout>::default(),)? }
             }
         }
         #[allow(clippy::cast_lossless, reason = "a field is a number, a switch or a choice")]
@@ -359,8 +359,8 @@ macro_rules! config {
                 }
                 true
             }
-            $(fn set_sites(&mut self, sites: &std::rc::Rc<[$crate::Site]>) {
-                self.$sites = sites.clone();
+            $(fn set_sites(&mut self, sites: &[$crate::Site]) {
+                self.$sites = sites.into();
             })?
             $(fn describe_conflict(&self) -> Option<String> {
                 let check: fn(&$name) -> Option<String> = $conflict;

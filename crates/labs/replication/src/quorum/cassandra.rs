@@ -63,15 +63,30 @@ impl Requirement {
     }
 }
 
+/// The nodes in each site. Every message needs its key's replicas, so the sites are kept in a form that is quick to ask.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Sites(Vec<Tally>);
+
+impl From<&[Site]> for Sites {
+    fn from(sites: &[Site]) -> Self {
+        Sites(sites.iter().map(|site| site.nodes.iter().fold(Tally::default(), Tally::with)).collect())
+    }
+}
+
+impl Sites {
+    fn of(&self, node: NodeId) -> Option<Tally> {
+        self.0.iter().copied().find(|site| site.contains(node))
+    }
+}
+
 impl Config {
     /// Returns the ring's nodes that are in the same site as `node`. Those without a site form one more.
     fn site_of(&self, node: NodeId) -> Tally {
-        // Every message comes this way many times.
-        if self.sites.is_empty() {
-            return Tally::first(self.nodes);
+        let ring = Tally::first(self.nodes);
+        match self.sites.of(node) {
+            Some(site) => site.among(ring),
+            None => self.sites.0.iter().copied().fold(ring, Tally::except),
         }
-        let site = |node| Site::of(&self.sites, node).map(|site| &site.name);
-        ring_from(node, self).filter(|other| site(*other) == site(node)).fold(Tally::default(), Tally::with)
     }
 
     /// Returns the nodes that share a data centre with `node`.
@@ -82,7 +97,7 @@ impl Config {
     /// Returns the nodes that `client` sends requests to. Cassandra's drivers stay in their own data centre. A client
     /// outside the data centres stands for an application that can run in any of them.
     pub fn coordinators_of(&self, client: NodeId) -> Tally {
-        let has_centre = self.like == Product::Cassandra && Site::of(&self.sites, client).is_some();
+        let has_centre = self.like == Product::Cassandra && self.sites.of(client).is_some();
         let local = has_centre.then(|| self.data_centre_of(client)).filter(|nodes| !nodes.is_empty());
         local.unwrap_or(Tally::first(self.nodes))
     }
@@ -145,13 +160,9 @@ impl Config {
 
 /// Walks the ring from `range`, and takes the first N nodes of each site.
 pub(super) fn replicas_per_site(range: Range, config: &Config) -> Tally {
-    let mut replicas = Tally::default();
-    for node in range.successors(config) {
-        if replicas.among(config.site_of(node)).count() < config.n {
-            replicas.add(node);
-        }
-    }
-    replicas
+    range.successors(config).fold(Tally::default(), |replicas, node| {
+        if replicas.among(config.site_of(node)).count() < config.n { replicas.with(node) } else { replicas }
+    })
 }
 
 /// Walks the ring from `range` and takes N nodes, each from one of the sites that have the fewest replicas so far.

@@ -1,6 +1,6 @@
 //! The store's parameters, and the rules that can be switched off.
 
-use super::cassandra::{ConsistencyLevel, Placement};
+use super::cassandra::{ConsistencyLevel, Placement, Sites};
 use super::wars::Distribution;
 use netsplit_sim::Unit;
 use netsplit_text::t;
@@ -92,7 +92,7 @@ netsplit_sim::config! {
             "How long a tombstone is kept if the rule “Keep tombstones” is off. Every replica must be \
              repaired within this time. Cassandra's gc_grace_seconds: 10 days.";
     }
-    with sites;
+    with sites: Sites;
     conflict |config| conflict(config);
     pub mod param;
 }

@@ -38,8 +38,7 @@ impl Range {
 
     /// Returns all nodes, in the order in which they follow the range.
     pub fn successors(self, config: &Config) -> impl Iterator<Item = NodeId> + use<> {
-        let nodes = config.nodes as u16;
-        let ring = (0..nodes).map(move |step| NodeId((self.home.0 + step) % nodes));
+        let ring = (self.home.0..config.nodes as u16).chain(0..self.home.0).map(NodeId);
         let is_near = move |node: &NodeId| self.nearest.is_none_or(|bits| (bits >> node.0) & 1 == 1);
         ring.clone().filter(is_near).chain(ring.filter(move |node| !is_near(node)))
     }
