@@ -6,6 +6,7 @@ use crate::quorum::cassandra::OpKind;
 use crate::quorum::partitioning::range_of;
 use crate::quorum::replication::preference_list;
 use netsplit_kit::quorum::Tally;
+use netsplit_kit::reach::is_responsive;
 use netsplit_sim::{Micros, NodeId};
 
 /// The random draws that give a message a very short and a very long delay.
@@ -73,19 +74,30 @@ impl Reach<'_> {
         }
         let coordinators = config.coordinators_of(client);
         servers.retain(|server| coordinators.contains(*server));
-        let options = servers.into_iter().rev().map(|server| self.access_through(client, server));
-        let best = options.max_by_key(|it| {
+        let voters = self.voters().filter(|voter| is_responsive(self.world, *voter));
+        let voters = voters.fold(Tally::default(), Tally::with);
+        let rank = |it: &Access| {
             let quorums = (it.write.are_enough(), it.read.are_enough());
             (it.has_fast_quorum, quorums, it.reached, self.answers(client, it.coordinator))
-        });
-        best.expect("there is at least one server")
+        };
+        let unbeatable = (true, (true, true), voters.count(), true);
+        let mut options = servers.into_iter().map(|server| self.access_through(client, server, voters));
+        let mut best = options.next().expect("there is at least one server");
+        while rank(&best) < unbeatable
+            && let Some(option) = options.next()
+        {
+            if rank(&option) > rank(&best) {
+                best = option;
+            }
+        }
+        best
     }
 
-    fn access_through(&self, client: NodeId, coordinator: NodeId) -> Access {
+    fn access_through(&self, client: NodeId, coordinator: NodeId, voters: Tally) -> Access {
         let config = self.world.config;
-        let is_reached =
-            |voter: &NodeId| self.answers(client, coordinator) && self.answers(coordinator, *voter);
-        let reached = self.voters().filter(is_reached).fold(Tally::default(), Tally::with);
+        let asked = if self.answers(client, coordinator) { voters } else { Tally::default() };
+        let reached = asked.iter().filter(|voter| self.answers(coordinator, *voter));
+        let reached = reached.fold(Tally::default(), Tally::with);
         let fast = reached.iter().filter(|voter| self.is_fast(coordinator, *voter));
         let fast = fast.fold(Tally::default(), Tally::with);
         let range = range_of(self.key, config);
@@ -100,8 +112,8 @@ impl Reach<'_> {
     /// Whether a write and its acknowledgement can travel between two nodes with the usual delays.
     fn is_fast(&self, from: NodeId, to: NodeId) -> bool {
         let network = self.world.network;
-        let there = network.sample_delay(from, to, "Write", LUCKY);
-        let back = network.sample_delay(to, from, "Ack", LUCKY);
-        from == to || there.max(back) <= network.config.delay_max
+        let is_usual =
+            |from, to, kind| network.sample_delay(from, to, kind, LUCKY) <= network.config.delay_max;
+        from == to || is_usual(from, to, "Write") && is_usual(to, from, "Ack")
     }
 }
