@@ -78,8 +78,8 @@ pub use input::{
 pub use live::{
     Attempt, Condition, Description, Ending, FORECAST_EVENTS, Fault, Live, LiveContext, Margin, Need,
     Observation, Outlook, Progress, Reach, Repair, Request, Resizing, Service, ServiceState, SideNote, Spans,
-    Split, Status, System, Timing, Titles, Work, describe_faults, describe_partition, names_or_count,
-    sentences,
+    Split, Status, System, Timing, Titles, Work, describe_faults, describe_partition, might_be_recovering,
+    names_or_count, sentences,
 };
 pub use netsplit_text::{Label, label};
 pub use network::{Cut, CutId, DelayRule, LinkKind, Network, NetworkConfig, network_param, timeout_factor};

@@ -6,7 +6,7 @@ use netsplit_engine::scenario::Scenario;
 use netsplit_engine::status::service_status_from;
 use netsplit_sim::{
     FORECAST_EVENTS, Input, Micros, NodeSet, Operation, Outcome, Outlook, RunOutcome, ServiceState,
-    SettingError, Sim, Status, TimedInput, When,
+    SettingError, Sim, Status, TimedInput, When, might_be_recovering,
 };
 
 /// If a lab doesn't say how long things take, a request is given this many message delays.
@@ -170,8 +170,19 @@ impl Run {
         DELAYS_PER_REQUEST * self.world.network_config().delay_max
     }
 
+    /// If the system is recovering, returns the longest wait of a user who is served, in µs.
+    pub fn wait_for_recovery(&self) -> Option<Micros> {
+        // A lab that gives its own status has no forecast.
+        let system = self.world.service().filter(|_| self.world.own_status().is_none())?;
+        if !might_be_recovering(system) {
+            return None;
+        }
+        let reading = self.read();
+        reading.longest_wait.filter(|_| reading.status.state == ServiceState::Recovering)
+    }
+
     pub fn read(&self) -> Reading {
-        let mut outlook = Outlook::default();
+        let mut outlook = Outlook::without_remedy();
         let status = service_status_from(&*self.world, &mut outlook, false);
         let Some((system, observation)) = self.world.service().zip(outlook.observation()) else {
             let unserved = status.unserved.clone();

@@ -6,7 +6,7 @@ use crate::outcome::{Clients, Evidence, Harm};
 use crate::run::{Reading, Run};
 use crate::{Cluster, Failure, Kind, Outcome};
 use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
-use netsplit_sim::{NodeId, NodeSet, PropertyDescription, PropertyKind, System};
+use netsplit_sim::{GlyphShape, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
@@ -147,7 +147,7 @@ impl Bench<'_> {
             Partial => partial_harm(&sides),
             state => Harm::of(state),
         };
-        let first = (harm == Harm::None).then(|| struck.read());
+        let interruption = if harm == Harm::None { struck.wait_for_recovery().or(election) } else { None };
         let evidence = Evidence {
             lab: run.lab,
             events: settled.shown.events - struck.world.when().events,
@@ -162,10 +162,7 @@ impl Bench<'_> {
         Outcome {
             state: reading.status.state,
             sides,
-            interruption: first
-                .filter(|it| it.status.state == Recovering)
-                .and_then(|it| it.longest_wait)
-                .or(election.filter(|_| harm == Harm::None)),
+            interruption,
             violations: damage.violations,
             scenario,
             harm,

@@ -6,6 +6,7 @@ mod command;
 mod placements;
 mod products;
 mod rows;
+mod short_forecasts;
 mod sites;
 mod sources;
 mod timeouts;

@@ -43,6 +43,16 @@ impl Spans {
     }
 }
 
+/// What a forecast is made for.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub(super) enum Purpose {
+    /// The forecast ends as soon as the state is known.
+    State,
+    /// It runs for its full time, because a remedy is also judged by the violations that follow it.
+    #[default]
+    Remedy,
+}
+
 /// What became of one need in one round of requests.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Experience {
@@ -148,19 +158,20 @@ impl Forecast {
     }
 
     /// Runs until the system is no longer impaired, and returns whether that happens.
-    pub fn recovers(&mut self) -> bool {
-        self.run_until(self.spans.recovery, |condition| condition != Condition::Impaired)
+    pub fn recovers(&mut self, purpose: Purpose) -> bool {
+        self.run_until(self.spans.recovery, purpose, |condition| condition != Condition::Impaired)
     }
 
     /// Whether the system is impaired again before long, as when every new leader is deposed.
-    pub fn relapses(&mut self) -> bool {
-        self.run_until(self.spans.settling, |condition| condition == Condition::Impaired)
+    pub fn relapses(&mut self, purpose: Purpose) -> bool {
+        self.run_until(self.spans.settling, purpose, |condition| condition == Condition::Impaired)
     }
 
-    fn run_until(&mut self, time: Micros, is_reached: fn(Condition) -> bool) -> bool {
+    fn run_until(&mut self, time: Micros, purpose: Purpose, is_reached: fn(Condition) -> bool) -> bool {
         let end = self.now() + time;
         while !is_reached(self.world.condition()) {
-            if self.is_exhausted() || self.now() >= end {
+            let is_decided = purpose == Purpose::State && self.world.is_condition_fixed();
+            if is_decided || self.is_exhausted() || self.now() >= end {
                 return false;
             }
             self.step(end);

@@ -1,6 +1,8 @@
 //! Finds out whether the servers could serve while all of their users are down.
 
-use super::{Description, Observation, ServiceState, System, observe, remedy};
+use super::forecast::Purpose;
+use super::observe::observe;
+use super::{Description, Observation, ServiceState, System, remedy};
 use crate::{NodeId, NodeSet};
 use netsplit_text::t;
 
@@ -23,7 +25,7 @@ impl HiddenOutage {
             return None;
         }
         let copy = revived(world, observation, &users);
-        let seen = observe(&*copy);
+        let seen = observe(&*copy, Purpose::State);
         (seen.state == ServiceState::Blocked)
             .then(|| HiddenOutage { users, with_users: copy.describe(&seen) })
     }

@@ -18,7 +18,7 @@ mod system;
 pub use context::LiveContext;
 pub use faults::{Fault, Titles, describe_faults, describe_partition, names_or_count, sentences};
 pub use forecast::Spans;
-pub use observe::{Observation, Reach};
+pub use observe::{Observation, Reach, might_be_recovering};
 pub use report::Outlook;
 pub use service::{
     Attempt, Condition, Description, FORECAST_EVENTS, Need, Progress, Repair, Request, Service, Timing,
@@ -27,7 +27,6 @@ pub use status::{Margin, ServiceState, SideNote, Status};
 pub use system::System;
 
 pub(crate) use faults::{Faults, SLOW_DELAY};
-pub(crate) use observe::observe;
 pub(crate) use report::status;
 
 use crate::{Config, Input, Micros, NetworkConfig, NodeId, NodeSet, Param, ProtocolView, StoryLine, Value};

@@ -3,7 +3,7 @@
 //! A first round of requests shows the service now. Later rounds, once the last fault has had its full effect, show
 //! the service that lasts. The state follows from the lasting service, and is `Recovering` if only the first is worse.
 
-use super::forecast::{Experience, Forecast, Spans};
+use super::forecast::{Experience, Forecast, Purpose, Spans};
 use super::{Condition, Fault, Faults, Need, ServiceState, System};
 use crate::{Input, MS, Micros, NodeId, NodeSet, Operation, Outcome};
 
@@ -76,11 +76,12 @@ impl Observation {
     }
 }
 
-pub(crate) fn observe(world: &dyn System) -> Observation {
+pub(super) fn observe(world: &dyn System, purpose: Purpose) -> Observation {
     let faults = world.faults();
     let spans = Spans::new(world.timing(), &faults);
     let mut observer = Observer {
         world,
+        purpose,
         spans,
         observation: Observation {
             state: ServiceState::Unknown,
@@ -115,6 +116,14 @@ pub(crate) fn observe(world: &dyn System) -> Observation {
     observation
 }
 
+/// Whether the state could be `Recovering`. The first round of requests tells that, so this is quicker than a status.
+pub fn might_be_recovering(world: &dyn System) -> bool {
+    let spans = Spans::new(world.timing(), &world.faults());
+    let is_any_late =
+        |needs: &Vec<Need>| Forecast::new(world, spans).round(needs).iter().any(|it| !it.is_prompt(spans));
+    world.condition() == Condition::Impaired || needs_by_copy(world).iter().any(is_any_late)
+}
+
 /// Divides the needs into those that are tried on the same copy of the world.
 fn needs_by_copy(world: &dyn System) -> Vec<Vec<Need>> {
     let mut copies: Vec<Vec<Need>> = Vec::new();
@@ -129,6 +138,7 @@ fn needs_by_copy(world: &dyn System) -> Vec<Vec<Need>> {
 
 struct Observer<'a> {
     world: &'a dyn System,
+    purpose: Purpose,
     faults: Faults,
     spans: Spans,
     observation: Observation,
@@ -161,7 +171,8 @@ impl Observer<'_> {
         self.record_delays(late, needs, forecast.now());
         if is_first_copy && self.observation.unmet.is_empty() {
             let can_relapse = !self.faults.in_force.is_empty() && !self.faults.is_lossy();
-            self.stays_impaired = !forecast.recovers() || can_relapse && forecast.relapses();
+            self.stays_impaired =
+                !forecast.recovers(self.purpose) || can_relapse && forecast.relapses(self.purpose);
         }
         self.observation.violations = self.observation.violations.max(forecast.violations());
         self.observation.events += forecast.events() - self.world.when().events;

@@ -1,7 +1,9 @@
 //! Finds a small change that improves the service, by trying it on copies of the world.
 
 use super::faults::{Titles, nodes_with, sentence_about, sentences};
-use super::{Fault, Need, Observation, Repair, System, network_setting, observe};
+use super::forecast::Purpose;
+use super::observe::observe;
+use super::{Fault, Need, Observation, Repair, System, network_setting};
 use crate::{Health, Input, NodeId, Param, ServiceState, Site, Unit, names_in_words, network_param};
 use netsplit_text::{t, tn, tr};
 use std::mem::discriminant;
@@ -122,7 +124,7 @@ impl Search<'_> {
         if remedy.inputs(self.world).iter().any(|input| copy.apply_input(input, None).is_err()) {
             return Trial::USELESS;
         }
-        let after = observe(&*copy);
+        let after = observe(&*copy, Purpose::Remedy);
         self.events += after.events;
         let effect = if after.looked_ahead.is_some() {
             Effect::Unknown

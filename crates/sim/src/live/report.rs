@@ -1,11 +1,12 @@
 //! Turns an observation into a status. The lab supplies the words that it has, and general ones fill the gaps.
 
 use super::faults::{Titles, describe_faults, describe_partition, nodes_with, sentence_about, sentences};
+use super::forecast::Purpose;
 use super::hidden_outage::HiddenOutage;
+use super::observe::observe;
 use super::remedy::Advice;
 use super::{
-    Description, Fault, Observation, Reach, ServiceState, Status, System, default_delay_max, observe,
-    reliance, remedy,
+    Description, Fault, Observation, Reach, ServiceState, Status, System, default_delay_max, reliance, remedy,
 };
 use crate::{Health, NodeId, NodeSet, Site};
 use netsplit_text::{t, tn};
@@ -18,12 +19,18 @@ const WORDS_WITH_SITE_MAX: usize = 22;
 /// What copies of a world have shown. Finding that out is slow, and putting it into words is quick.
 #[derive(Default)]
 pub struct Outlook {
+    purpose: Purpose,
     observation: Option<Observation>,
     advice: Option<Advice>,
     hidden_outage: Option<HiddenOutage>,
 }
 
 impl Outlook {
+    /// Returns an outlook that never gives a remedy, and whose forecasts can therefore be shorter.
+    pub fn without_remedy() -> Self {
+        Outlook { purpose: Purpose::State, ..Outlook::default() }
+    }
+
     /// Returns what the copies' users experienced, if any copy ran.
     pub fn observation(&self) -> Option<&Observation> {
         self.observation.as_ref()
@@ -38,10 +45,11 @@ impl Outlook {
 /// See [`Sim::status_from`](crate::Sim::status_from).
 pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bool) -> Status {
     let observation = outlook.observation.get_or_insert_with(|| {
-        let observation = observe(world);
+        let observation = observe(world, outlook.purpose);
         outlook.hidden_outage = HiddenOutage::find(world, &observation);
         observation
     });
+    let wants_remedy = wants_remedy && outlook.purpose == Purpose::Remedy;
     if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {
         match outlook.advice.insert(remedy::find(world, observation)) {
             Advice::Remedy { remedy, culprits } => {

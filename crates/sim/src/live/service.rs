@@ -39,6 +39,8 @@ pub struct Service<P: ProtocolView> {
     pub describe: fn(&LiveContext<P>, &Observation) -> Description,
 
     // Only *What can it survive?* asks the questions below.
+    /// Whether nothing but an input can change the `condition` from now on, so that a forecast needn't wait for that.
+    pub is_condition_fixed: fn(&LiveContext<P>) -> bool,
     /// Whether one node of this kind stands for a whole replicated service, which no single crash takes down.
     pub is_replicated: fn(P::Kind) -> bool,
     /// The node without which no client gets anywhere, such as a load balancer. In a partition, clients stay with it.
@@ -76,6 +78,7 @@ impl<P: ProtocolView> Service<P> {
             restart_first: |_| Vec::new(),
             reliance: |_, _| None,
             describe: |_, _| Description::default(),
+            is_condition_fixed: |_| false,
             is_replicated: |_| false,
             gateway: None,
             is_background: |_| false,

@@ -20,6 +20,7 @@ pub trait System: Sim {
     fn repairs(&self) -> Vec<Repair>;
     fn reliance(&self, node: NodeId) -> Option<&'static str>;
     fn describe(&self, observation: &Observation) -> Description;
+    fn is_condition_fixed(&self) -> bool;
     fn is_replicated(&self, node: NodeId) -> bool;
     fn gateway(&self) -> Option<NodeId>;
     fn is_background(&self, need: Need) -> bool;

@@ -173,6 +173,10 @@ impl<P: ProtocolView> System for World<P> {
         (service::<P>().describe)(&self.live_context(), observation)
     }
 
+    fn is_condition_fixed(&self) -> bool {
+        (service::<P>().is_condition_fixed)(&self.live_context())
+    }
+
     fn is_replicated(&self, node: NodeId) -> bool {
         (service::<P>().is_replicated)(self.live_context().node(node).kind)
     }

@@ -20,6 +20,7 @@ use netsplit_text::{t, tn};
 pub const SERVICE: Service<Quorum> = Service {
     progress,
     condition: |world| impaired_if(has_rival_quorums(world)),
+    is_condition_fixed,
     restart_first,
     describe,
     cluster,
@@ -114,6 +115,15 @@ fn has_rival_quorums(world: &World) -> bool {
     let writers: Vec<Access> = accesses(&reach).into_iter().filter(|it| it.write.are_enough()).collect();
     let groups = components(reach.servers().collect(), &|one, other| reach.answers(one, other));
     groups.iter().filter(|group| writers.iter().any(|it| group.contains(&it.coordinator))).count() > 1
+}
+
+/// Rival quorums depend only on the faults and on the key in use, which stays the same while no client is busy.
+fn is_condition_fixed(world: &World) -> bool {
+    let is_idle = |client: NodeId| match world.node(client).state {
+        Some(Quorum::Client(it)) => it.requests.outstanding().is_none() && it.requests.queued() == 0,
+        _ => false,
+    };
+    world.network.cuts.is_empty() || world.config.rate == 0 && clients(world).all(is_idle)
 }
 
 /// Returns how many coordinators a client might try in vain. The random workload picks them blindly.
