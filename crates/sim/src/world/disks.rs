@@ -93,7 +93,7 @@ impl Engine {
             stream: &mut stream,
             next_operation: self.history.len() as u32,
             listening: false,
-            idle: Vec::new(),
+            timer_slots: &runtime.timers,
         };
         if self.protocol.health(node) != Health::Up || !self.protocol.would_write(node, call, local) {
             return;

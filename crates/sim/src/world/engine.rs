@@ -3,7 +3,7 @@
 use super::erased::{ErasedProtocol, HandlerCall, HandlerCallContext, Occasion};
 use super::live::InputTimes;
 use super::run_hash::RunHash;
-use super::runtime::{NodeRuntime, TimerSlot};
+use super::runtime::NodeRuntime;
 use crate::assumptions::{FaultHistory, Risk};
 use crate::cause::Cause;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
@@ -47,19 +47,6 @@ pub(super) struct InFlightMessage {
 pub(crate) struct NodeRoleAndPosition {
     pub role: &'static str,
     pub place: StagePosition,
-}
-
-/// The number of timer slots that a node must have before any of them are reused.
-const TIMER_SLOTS_KEPT: usize = 16;
-
-/// Returns the idle timer slots, but only once a node has many slots. Reuse matters because a protocol might
-/// create timers for every transaction.
-fn reusable_timer_slots(slots: &[TimerSlot]) -> Vec<u16> {
-    if slots.len() < TIMER_SLOTS_KEPT {
-        return Vec::new();
-    }
-    let over = |(_, slot): &(usize, &TimerSlot)| slot.set.is_none() && slot.queued == 0;
-    slots.iter().enumerate().filter(over).map(|(place, _)| place as u16).collect()
 }
 
 /// The base limit on the number of events caused at a single instant. The limit grows by 100 for each node
@@ -459,7 +446,7 @@ impl Engine {
             stream: &mut runtime.stream,
             next_operation: self.history.len() as u32,
             listening: trace.is_some(),
-            idle: reusable_timer_slots(&runtime.timers),
+            timer_slots: &runtime.timers,
         };
         match trace {
             Some(trace) if trace.first_execution.is_some_and(|first| first <= self.events) => {

@@ -1,6 +1,7 @@
 //! The type-erased interface through which a world calls its protocol. The rest of the world is
 //! protocol-independent, so it is compiled only once, against `dyn ErasedProtocol`.
 
+use super::runtime::TimerSlot;
 use crate::assumptions::{Assumptions, FaultHistory};
 use crate::byzantine::ByzantineFault;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
@@ -45,8 +46,7 @@ pub struct HandlerCallContext<'a> {
     pub next_operation: u32,
     /// Whether the story is being recorded.
     pub listening: bool,
-    /// Idle timer slots that can be reused. Empty unless the node has many slots.
-    pub idle: Vec<u16>,
+    pub(super) timer_slots: &'a [TimerSlot],
 }
 
 /// Why the monitors are being run.

@@ -4,6 +4,7 @@ use super::Scratch;
 use super::erased::{
     DigestPart, ErasedProtocol, HandlerCall, HandlerCallContext, MessageLocation, MonitoredEvent, Occasion,
 };
+use super::runtime::TimerSlot;
 use crate::assumptions::Assumptions;
 use crate::byzantine::ByzantineFault;
 use crate::clock::{LogicalClock, LogicalClockDisplay};
@@ -21,6 +22,9 @@ use crate::properties::{MonitorContext, PropertyDescription, PropertyReport};
 use crate::protocol::{Context, HandlerEffects, NodeState, UntypedEffects};
 use serde::Serialize;
 use std::rc::Rc;
+
+/// The number of timer slots that a node must have before any of them are reused.
+const TIMER_SLOTS_KEPT: usize = 16;
 
 /// All the state in a world that depends on the protocol type `P`.
 #[derive(Clone)]
@@ -94,17 +98,15 @@ impl<P: ProtocolView> ProtocolState<P> {
         self.message(source).expect("the world asks only for messages that are there")
     }
 
-    /// Assigns a slot to each timer that the latest handler call set or cancelled. A new timer reuses an
-    /// `idle` slot if there is one.
-    fn place_timers(&mut self, node: NodeId, mut idle: Vec<u16>) {
+    /// Assigns one of the node's `slots`, or a new one, to each timer that the latest handler call set or cancelled.
+    fn place_timers(&mut self, node: NodeId, slots: &[TimerSlot]) {
         let effects = &mut self.effects.0;
         let timers = &mut self.timers[node.index()];
         for (timer, after) in effects.timers.drain(..) {
             let slot = match timers.iter().position(|other| *other == timer) {
                 Some(slot) => slot as u16,
-                None => idle.last().copied().unwrap_or(timers.len() as u16),
+                None => reusable_slot(slots, &effects.outbox.timers).unwrap_or(timers.len() as u16),
             };
-            idle.retain(|other| *other != slot);
             match timers.get_mut(usize::from(slot)) {
                 Some(old) => *old = timer,
                 None => timers.push(timer),
@@ -112,6 +114,16 @@ impl<P: ProtocolView> ProtocolState<P> {
             effects.outbox.timers.push((slot, after));
         }
     }
+}
+
+/// Returns an idle slot that the latest handler call hasn't `taken`, but only once a node has many slots. Reuse matters
+/// because a protocol might create timers for every transaction.
+fn reusable_slot(slots: &[TimerSlot], taken: &[(u16, Option<Micros>)]) -> Option<u16> {
+    if slots.len() < TIMER_SLOTS_KEPT {
+        return None;
+    }
+    let is_taken = |slot: u16| taken.iter().any(|(other, _)| *other == slot);
+    (0..slots.len() as u16).rfind(|slot| slots[usize::from(*slot)].is_idle() && !is_taken(*slot))
 }
 
 /// What a handler call needs to know about a node, besides its state.
@@ -246,8 +258,8 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
         self.slot_mut(node).fault = fault;
     }
 
-    fn call_handler(&mut self, node: NodeId, call: HandlerCall, mut local: HandlerCallContext) {
-        let idle = std::mem::take(&mut local.idle);
+    fn call_handler(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext) {
+        let timer_slots = local.timer_slots;
         let index = node.index();
         let message = match call {
             HandlerCall::Message(_, slot) => self.messages[slot as usize].take(),
@@ -262,7 +274,7 @@ impl<P: ProtocolView> ErasedProtocol for ProtocolState<P> {
             given,
         };
         callee.handle(&mut self.slots[index], call, message, local, &mut self.effects.0);
-        self.place_timers(node, idle);
+        self.place_timers(node, timer_slots);
     }
 
     fn would_write(&mut self, node: NodeId, call: HandlerCall, local: HandlerCallContext) -> bool {

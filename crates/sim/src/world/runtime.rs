@@ -44,6 +44,13 @@ pub(crate) struct TimerSlot {
     pub queued_due: Micros,
 }
 
+impl TimerSlot {
+    /// Whether the timer is neither set nor in the queue.
+    pub fn is_idle(&self) -> bool {
+        self.set.is_none() && self.queued == 0
+    }
+}
+
 /// A running timer.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct ArmedTimer {
