@@ -465,9 +465,9 @@ impl Trace {
         message.fate = fate;
     }
 
-    pub(super) fn push_appearance(&mut self, change: AppearanceChange) {
-        if set_look(&mut self.looks, &change) {
-            self.appearances.push(change);
+    pub(super) fn push_appearance(&mut self, change: &AppearanceChange) {
+        if set_look(&mut self.looks, change) {
+            self.appearances.push(*change);
         }
     }
 

@@ -38,18 +38,18 @@ impl Engine {
         cause: Option<u64>,
         trace: &mut OptionalTrace,
     ) {
-        if let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) {
-            trace.events.push(EventRecord {
-                at: self.now,
-                node,
-                kind,
-                cause,
-                clock: self.nodes[node.index()].clock.clone(),
-                own: self.protocol.protocol_logical_clock(node).map(Box::new),
-                glyph: self.protocol.glyph(node),
-            });
-        }
-        self.record_appearance(node, trace);
+        let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) else { return };
+        let appearance = self.appearance(node);
+        trace.events.push(EventRecord {
+            at: self.now,
+            node,
+            kind,
+            cause,
+            clock: self.nodes[node.index()].clock.clone(),
+            own: self.protocol.protocol_logical_clock(node).map(Box::new),
+            glyph: appearance.glyph,
+        });
+        trace.push_appearance(&appearance);
     }
 
     /// Finishes an event at `node`: applies the handler's effects, runs the monitors and updates the story.
@@ -179,17 +179,20 @@ impl Engine {
     }
 
     pub(super) fn record_appearance(&self, node: NodeId, trace: &mut OptionalTrace) {
-        let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) else { return };
-        let glyph = self.protocol.glyph(node);
-        let health = self.protocol.health(node);
-        trace.push_appearance(AppearanceChange {
+        if let Some(trace) = trace.as_deref_mut().and_then(Trace::if_detailed) {
+            trace.push_appearance(&self.appearance(node));
+        }
+    }
+
+    fn appearance(&self, node: NodeId) -> AppearanceChange {
+        AppearanceChange {
             at: self.now,
             events: self.events,
             inputs: self.inputs,
             node,
-            glyph,
-            health,
-        });
+            glyph: self.protocol.glyph(node),
+            health: self.protocol.health(node),
+        }
     }
 
     pub(super) fn narrate(&self, node: Option<NodeId>, line: StoryLine, trace: &mut OptionalTrace) {
