@@ -6,7 +6,7 @@ use super::byzantine::ran_unless;
 use super::message::{Certificate, Message, Phase, Request, Vote};
 use super::replica::Replica;
 use super::signature::{Digest, Signed};
-use super::{Context, Executed, byzantine, story};
+use super::{Context, Entry, Executed, byzantine, story};
 use netsplit_sim::ran;
 use std::rc::Rc;
 
@@ -139,12 +139,14 @@ impl Replica {
         if cx.disk.changing {
             return;
         }
-        let Some((d, certificate)) = prepared(n, cx) else { return };
-        let v = cx.disk.view;
-        let commit = Vote { phase: Phase::Commit, v, n, d };
-        let entry = cx.disk.log.get_or_insert_default(n);
-        let news = entry.prepared.as_ref().is_none_or(|known| *known.pre_prepare != *certificate.pre_prepare);
-        if news {
+        let Some((pre_prepare, entry)) = prepared(n, cx) else { return };
+        if entry.prepared.as_ref().is_none_or(|known| *known.pre_prepare != **pre_prepare) {
+            let commit = Vote { phase: Phase::Commit, v: cx.disk.view, n, d: pre_prepare.d.clone() };
+            let certificate = Certificate {
+                pre_prepare: pre_prepare.clone(),
+                prepares: entry.matching(Phase::Prepare, &commit.d).cloned().collect(),
+                quorum: cx.config.quorum(),
+            };
             report::prepared(n, &commit.d, cx);
             cx.disk.log.get_or_insert_default(n).prepared = Some(Rc::new(certificate));
             if cx.config.commit_phase {
@@ -202,23 +204,20 @@ fn matching_votes(phase: Phase, n: u64, d: &Digest, cx: &Context) -> u64 {
     cx.disk.log.get(&n).map_or(0, |entry| entry.voters(phase, d).count())
 }
 
-/// The *prepared* predicate: returns a certificate if the replica has the request, its PRE-PREPARE and
+/// The *prepared* predicate: returns the PRE-PREPARE and its log entry if the replica has the request and
 /// matching PREPAREs from 2f backups. No other request can then prepare with this sequence number in this
 /// view.
-fn prepared(n: u64, cx: &Context) -> Option<(Digest, Certificate)> {
+fn prepared<'a>(n: u64, cx: &'a Context) -> Option<(&'a Signed<Vote>, &'a Entry)> {
     let entry = cx.disk.log.get(&n)?;
-    let pre_prepare = entry.pre_prepare()?.clone();
-    let d = pre_prepare.d.clone();
-    let has_2f = entry.voters(Phase::Prepare, &d).count() >= cx.config.two_f();
-    let prepares = entry.matching(Phase::Prepare, &d).cloned().collect();
-    let certificate = Certificate { pre_prepare, prepares, quorum: cx.config.quorum() };
-    (has_2f && cx.disk.has_request(&d)).then_some((d, certificate))
+    let pre_prepare = entry.pre_prepare()?;
+    let has_2f = entry.voters(Phase::Prepare, &pre_prepare.d).count() >= cx.config.two_f();
+    (has_2f && cx.disk.has_request(&pre_prepare.d)).then_some((pre_prepare, entry))
 }
 
 /// The *committed-local* predicate: returns the PRE-PREPARE if the request is prepared and has matching
 /// COMMITs from 2f + 1 replicas. The request then survives any view change, so it can be executed.
 fn committed_local(n: u64, cx: &Context) -> Option<Signed<Vote>> {
-    let (d, Certificate { pre_prepare, .. }) = prepared(n, cx)?;
-    let has_2f_plus_1 = matching_votes(Phase::Commit, n, &d, cx) >= cx.config.quorum();
-    (has_2f_plus_1 || !cx.config.commit_phase).then_some(pre_prepare)
+    let (pre_prepare, entry) = prepared(n, cx)?;
+    let has_2f_plus_1 = entry.voters(Phase::Commit, &pre_prepare.d).count() >= cx.config.quorum();
+    (has_2f_plus_1 || !cx.config.commit_phase).then(|| pre_prepare.clone())
 }
