@@ -1,9 +1,10 @@
 //! The state that survives a crash.
 
+use super::vote_set::VoteSet;
 use super::{Block, Chain, Evidence, Vote};
 use netsplit_kit::blockchain::OrphanBlocks;
 use netsplit_kit::sha256::Hash;
-use netsplit_sim::{NodeId, SharedMap, SortedMap, SortedSet};
+use netsplit_sim::{NodeId, SharedMap, SortedMap};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -17,7 +18,7 @@ pub struct Disk {
     /// Blocks whose parent hasn't arrived yet.
     pub waiting: OrphanBlocks<Block>,
     /// All votes that the validator knows.
-    pub votes: SortedSet<Vote>,
+    pub votes: VoteSet,
     /// The validator's own latest vote.
     pub last: Option<Vote>,
     /// The justified checkpoints and their heights.
@@ -46,7 +47,7 @@ impl Default for Disk {
             chain: Chain::new(first),
             head: root,
             waiting: OrphanBlocks::default(),
-            votes: SortedSet::default(),
+            votes: VoteSet::default(),
             last: None,
             justified: std::iter::once((root, 0)).collect(),
             finalized: root,

@@ -26,6 +26,7 @@ mod slashing;
 mod stake;
 pub mod story;
 mod validator;
+mod vote_set;
 mod votes;
 
 pub use block::{Block, Chain, Evidence, Vote};

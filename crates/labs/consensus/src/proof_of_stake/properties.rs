@@ -2,7 +2,8 @@
 
 use super::slashing::is_slashable;
 use super::validator::KEPT;
-use super::{Chain, Config, Disk, Evidence, Validator, Vote, param, story};
+use super::vote_set::VoteSet;
+use super::{Chain, Config, Disk, Evidence, Validator, param, story};
 use netsplit_kit::durability::{DurabilityMonitor, Durable, Loss};
 use netsplit_kit::quorum::Tally;
 use netsplit_kit::sha256::Hash;
@@ -51,7 +52,7 @@ pub struct Monitors {
     /// Whether conflicting checkpoints have been finalized. The conflict is reported only once.
     pub has_split: bool,
     /// The recent votes of all validators.
-    votes: SortedSet<Vote>,
+    votes: VoteSet,
     /// Votes for checkpoints below this height have been dropped from `votes`.
     oldest: u64,
     /// The validators that have broken a commandment.
@@ -95,19 +96,18 @@ impl Monitors {
         }
 
         // Skip votes for checkpoints that were finalized long ago; they were checked when they were new.
-        let recent = |vote: &&Vote| vote.target_height + RECENT > slot.disk.finalized_height;
-        for vote in slot.disk.votes.iter().map(|(vote, ())| vote).filter(recent) {
+        for vote in slot.disk.votes.since((slot.disk.finalized_height + 1).saturating_sub(RECENT)) {
             if self.votes.contains(vote) {
                 continue;
             }
-            if self.votes.iter().any(|(other, ())| is_slashable(vote, other)) {
+            if self.votes.cast_by(vote.by).any(|other| is_slashable(vote, other)) {
                 self.guilty.insert(vote.by, ());
             }
-            self.votes.insert(*vote, ());
+            self.votes.insert(*vote);
         }
 
         let oldest = slot.disk.finalized_height.saturating_sub(2 * KEPT);
-        self.votes.retain(|vote, ()| vote.target_height >= oldest);
+        self.votes.forget_before(oldest);
         self.oldest = self.oldest.max(oldest);
     }
 

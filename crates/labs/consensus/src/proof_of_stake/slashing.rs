@@ -22,8 +22,8 @@ pub fn collect_evidence(vote: Vote, cx: &mut Context) {
     if !cx.config.slashing || vote.by == cx.me || cx.disk.evidence.contains(&vote.by) {
         return;
     }
-    let mut known = cx.disk.votes.iter().map(|(other, ())| *other);
-    let Some(other) = known.find(|other| is_slashable(&vote, other)) else { return };
+    let rival = cx.disk.votes.cast_by(vote.by).copied().find(|other| is_slashable(&vote, other));
+    let Some(other) = rival else { return };
     cx.disk.evidence.insert(vote.by, Evidence(other, vote));
     if vote.target_height == other.target_height {
         ran!(cx, "double-vote", vote.target_height => story::DOUBLE_VOTE, vote.by, vote.target_height);

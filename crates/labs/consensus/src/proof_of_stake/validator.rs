@@ -161,9 +161,9 @@ fn store_vote(vote: Vote, cx: &mut Context) -> bool {
         return false;
     }
     collect_evidence(vote, cx);
-    cx.disk.votes.insert(vote, ());
+    cx.disk.votes.insert(vote);
     let oldest = cx.disk.finalized_height.saturating_sub(KEPT);
-    cx.disk.votes.retain(|vote, ()| vote.target_height >= oldest);
+    cx.disk.votes.forget_before(oldest);
     true
 }
 
@@ -171,10 +171,7 @@ fn store_vote(vote: Vote, cx: &mut Context) -> bool {
 fn new_votes(cx: &Context) -> Vec<Vote> {
     let first = cx.disk.finalized_height.saturating_sub(KEPT) * cx.config.spacing;
     let recent = cx.disk.chain.ancestors(cx.disk.head).take_while(|entry| entry.block.height >= first);
-    let mut included: Vec<Vote> = recent.flat_map(|entry| entry.block.votes.iter().copied()).collect();
-    included.sort_unstable();
-    let votes = cx.disk.votes.iter().map(|(vote, ())| *vote);
-    votes.filter(|vote| included.binary_search(vote).is_err()).collect()
+    cx.disk.votes.except(recent.flat_map(|entry| &entry.block.votes))
 }
 
 /// Votes for the latest checkpoint in this validator's chain, unless that could break a commandment.

@@ -85,10 +85,11 @@ fn next_link(is_recount: bool, cx: &mut Context) -> Option<Link> {
     let disk = &*cx.disk;
     let config = cx.config;
     let mut tally: SortedMap<Link, u64> = SortedMap::default();
-    for &(Vote { by, target_height, source_height, source, target }, ()) in &disk.votes {
-        // Votes for targets up to the finalized checkpoint no longer matter.
-        if target_height > disk.finalized_height
-            && !disk.justified.contains(&target)
+    // Votes for targets up to the finalized checkpoint no longer matter.
+    for &Vote { by, target_height, source_height, source, target } in
+        disk.votes.since(disk.finalized_height + 1)
+    {
+        if !disk.justified.contains(&target)
             && disk.justified.get(&source) == Some(&source_height)
             && let Some(checkpoint) = disk.chain.get(target)
         {

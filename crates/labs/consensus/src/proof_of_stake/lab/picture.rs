@@ -84,8 +84,8 @@ fn conduct(world: &World, node: NodeId, stake: u64, is_offence_drawn: bool) -> P
 fn tally(world: &World, disk: &Disk, own: Vote) -> Votes {
     let config = world.config;
     let target = disk.chain.get(own.target).map_or(disk.head_block(), |entry| &*entry.block);
-    let alike = disk.votes.iter().filter(|(vote, ())| (vote.source, vote.target) == (own.source, own.target));
-    let stake: u64 = alike.map(|(vote, ())| target.stake(vote.by, config)).sum();
+    let alike = disk.votes.iter().filter(|vote| (vote.source, vote.target) == (own.source, own.target));
+    let stake: u64 = alike.map(|vote| target.stake(vote.by, config)).sum();
     let total = target.total_stake(config).max(1);
     let needed = (1..=100).find(|share| config.is_supermajority(*share, 100)).unwrap_or(100);
     // Rounding must not decide the vote.
