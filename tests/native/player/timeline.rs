@@ -41,6 +41,23 @@ fn seeking_to_an_earlier_instant_restores_its_exact_state() {
 }
 
 #[test]
+fn one_long_seek_arrives_at_the_same_world_as_many_short_ones() {
+    let [mut far, mut near] = [4, 4].map(player);
+    for player in [&mut far, &mut near] {
+        player.timeline.start_work();
+    }
+    far.seek_time(3_000 * MS);
+    for time in (10..=3_000).step_by(10) {
+        near.seek_time(time * MS);
+    }
+    assert!(far.current_instant().events > 300, "the seek is too short to skip the replay");
+    assert_eq!(far.current_instant(), near.current_instant());
+    assert_eq!(far.world().digest(), near.world().digest());
+    assert_eq!(far.timeline.applied_inputs(), near.timeline.applied_inputs());
+    assert_eq!(far.frame().when.events, near.frame().when.events);
+}
+
+#[test]
 fn acting_in_the_past_creates_a_branch_and_keeps_the_original() {
     let mut player = player(5);
     play(&mut player, 900);

@@ -12,6 +12,8 @@ const QUICK_DIGEST_MESSAGES_MAX: usize = 50_000;
 /// The most events that are replayed to get the earlier picture. Beyond this, playback is too fast for anybody
 /// to see what has changed.
 const TRAILING_EVENTS_MAX: u64 = 3_000;
+/// Copying a world costs about as much as this many events, and one more for each node and each message in flight.
+const COPY_EVENTS_MIN: u64 = 100;
 
 /// If a link doesn't specify an instant, it opens at the very start. There is nothing to see there, so a seek
 /// always runs the first event.
@@ -200,6 +202,9 @@ impl Playhead {
         }
         // Avoid running slow events twice where possible.
         if !branch.has_slow_events() {
+            if self.is_head_shortcut_to(branch, when) {
+                self.shown = branch.head.fork();
+            }
             self.replay(branch, when, true);
         } else if goes_to_head {
             self.shown = branch.head.fork();
@@ -211,6 +216,16 @@ impl Playhead {
         branch.cursor = self.shown.when();
         branch.recording_end = branch.recording_end.max(branch.cursor);
         branch.rerecord_pruned_details();
+    }
+
+    /// Whether the head lies on the way to `when`, and so far ahead that copying it is quicker than replaying its events.
+    fn is_head_shortcut_to(&self, branch: &Branch, when: When) -> bool {
+        let head = branch.head.when();
+        let size = branch.head.world.node_names().len() + branch.head.world.flight_count();
+        let cost_in_events = COPY_EVENTS_MIN + size as u64;
+        head.at <= when.at
+            && head.events <= when.events
+            && head.events > self.shown.when().events + cost_in_events
     }
 
     /// Applies the inputs that are due at the playhead, which becomes the end of the recording.
