@@ -264,7 +264,7 @@ impl ExampleEditor {
         playback.set_playing(false);
         self.kept_actions = actions(&run.inputs);
         mark_as_example(&mut playback.player_mut());
-        let is_shown = Scenario { digest: run.run_check, ..run_so_far(&playback.player()) } == *run;
+        let is_shown = Scenario { run_check: run.run_check, ..run_so_far(&playback.player()) } == *run;
         if is_shown || replace_run(&mut playback.player_mut(), run).is_err() {
             return;
         }
