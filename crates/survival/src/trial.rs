@@ -5,8 +5,8 @@ use crate::healthy::Healthy;
 use crate::outcome::{Clients, Evidence, Harm};
 use crate::run::{Reading, Run};
 use crate::{Cluster, Failure, Kind, Outcome};
-use netsplit_sim::ServiceState::{self, Blocked, Partial, Recovering, Working};
-use netsplit_sim::{GlyphShape, NodeId, NodeSet, PropertyDescription, PropertyKind, System};
+use netsplit_sim::ServiceState::{self, Blocked, Partial, Working};
+use netsplit_sim::{NodeId, NodeSet, PropertyDescription, PropertyKind, System};
 use std::cell::OnceCell;
 use std::rc::Rc;
 
