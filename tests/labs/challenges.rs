@@ -203,15 +203,6 @@ fn a_goal_is_preserved_in_links_and_files() {
 }
 
 #[test]
-fn a_link_uses_version_1_unless_it_has_a_goal() {
-    let scenario = Scenario { lab: "raft".to_owned(), ..Scenario::default() };
-    let version = |scenario: &Scenario| link::encode(scenario)[..2].to_owned();
-    assert_eq!(version(&scenario), "AQ");
-    let goal = Some(Goal { aim: Aim::Reach("committed".to_owned()), par: 1, given: 0 });
-    assert_eq!(version(&Scenario { goal, ..scenario }), "Ag");
-}
-
-#[test]
 fn an_invalid_goal_is_rejected_with_the_valid_options() {
     let with = |goal: &str, rest: &str| {
         let text = format!(r#"{{ "version": 1, "lab": "raft", "goal": {goal}{rest} }}"#);

@@ -170,7 +170,6 @@ impl Engine {
             // Ignore violations of properties that are disabled by the settings.
             if !is_recorded && self.protocol.is_property_enabled(property) {
                 let violation = Violation { property, when: self.when(), nodes, line };
-                self.run_hash.add_violation();
                 self.violations.push((violation, self.causes_for(property)));
                 self.unexpected_violations += usize::from(!self.protocol.is_violation_expected(property));
             }

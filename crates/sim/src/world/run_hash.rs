@@ -1,7 +1,7 @@
 //! A running hash of what has happened, by which a link notices that it plays differently.
 //!
-//! It covers the events, the types of the messages, the clients' results and the violations. The layout of the nodes'
-//! state and the wording of the story can change freely. Links store the hash, so what it covers must never change.
+//! It covers the events, the types of the messages and the clients' results. The nodes' state, the story and the
+//! properties can change freely. Links store the hash, so what it covers must never change.
 
 use crate::history::Outcome;
 use crate::ids::{Micros, NodeId, When};
@@ -27,10 +27,6 @@ impl RunHash {
             Outcome::Fail(_) => self.add(2, &[]),
             Outcome::Unknown => self.add(3, &[]),
         }
-    }
-
-    pub fn add_violation(&mut self) {
-        self.add(4, &[]);
     }
 
     /// Returns the hash of a run that has reached `when`.

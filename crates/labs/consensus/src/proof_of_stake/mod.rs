@@ -35,6 +35,7 @@ pub use message::Message;
 pub use parameters::{Config, param};
 pub use properties::Monitors;
 pub use validator::Validator;
+pub use vote_set::VoteSet;
 
 use netsplit_sim::{ByzantineFault, NodeId, NodeSpec, Protocol, Timeouts};
 use netsplit_text::noun;

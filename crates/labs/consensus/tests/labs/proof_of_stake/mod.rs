@@ -2,6 +2,7 @@
 
 mod judge;
 mod status;
+mod vote_set;
 
 use crate::consensus::assumptions;
 use netsplit_consensus::proof_of_stake::lab::{CODE, FACTORY};
