@@ -57,6 +57,8 @@ pub struct Failure {
     pub labels: Vec<String>,
     /// The failure as lines of a script, such as `kill Dublin`. They don't say where the clients are.
     pub actions: Vec<String>,
+    /// The replicated services on the second side, if they are all that makes it larger than the first.
+    pub tiebreaker: Option<String>,
 }
 
 impl Failure {
@@ -67,7 +69,7 @@ impl Failure {
             _ => names.concat().iter().map(|name| format!("kill {name}")).collect(),
         };
         let labels = sides.iter().map(|side| names_in_words(&cluster.titles(side))).collect();
-        Failure { kind, sides, labels, actions }
+        Failure { kind, sides, labels, actions, tiebreaker: None }
     }
 
     /// Returns the crash of no server, which shows what happens without any failure.
@@ -208,7 +210,9 @@ impl Group {
             groups.push(Group::of(Kind::Split, size, &subsets, |side| {
                 let side = servers(side);
                 let others = cluster.hosts().iter().filter(|host| !side.contains(*host)).collect();
-                Failure::of_servers(Kind::Split, vec![side, others], cluster)
+                let services = names_in_words(&cluster.titles(&cluster.services.clone().into()));
+                let tiebreaker = (2 * size == count && !services.is_empty()).then_some(services);
+                Failure { tiebreaker, ..Failure::of_servers(Kind::Split, vec![side, others], cluster) }
             }));
         }
         let hosts: Vec<NodeId> = cluster.hosts().iter().collect();
@@ -227,7 +231,13 @@ impl Group {
         let mut groups = vec![Group::of(Kind::SiteLoss, 1, &losses, |lost| {
             let Place { servers, label, in_action } = places[lost[0]].clone();
             let actions = vec![format!("kill {in_action}")];
-            Failure { kind: Kind::SiteLoss, sides: vec![servers], labels: vec![label], actions }
+            Failure {
+                kind: Kind::SiteLoss,
+                sides: vec![servers],
+                labels: vec![label],
+                actions,
+                tiebreaker: None,
+            }
         })];
         for size in 1..=count / 2 {
             let subsets = Subsets::smaller_sides(size, count, SITE_SPLITS_MAX);
@@ -243,6 +253,7 @@ impl Group {
                     actions: vec![format!("cut {} | {}", one.in_action, other.in_action)],
                     sides: vec![one.servers, other.servers],
                     labels: vec![one.label, other.label],
+                    tiebreaker: None,
                 }
             }));
         }

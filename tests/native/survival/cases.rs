@@ -216,3 +216,21 @@ fn the_only_server_in_the_clients_site_does_not_speak_for_every_leader() {
     assert_says(verdict("The leader"), &["back in about"]);
     assert_eq!(verdict("n2"), "stops");
 }
+
+#[test]
+fn two_equal_halves_of_kafkas_brokers_work_only_beside_the_controller() {
+    let table = table_until("isr", &[("like", "kafka"), ("brokers", "4")], |kind, _| kind == Kind::Link);
+    assert_eq!(row(&table, &["cut b1 b2 | b3 b4 ctrl"]).verdict, "works only on the side with Controller");
+}
+
+#[test]
+fn a_table_says_if_it_assumes_that_kafkas_controller_survives_every_site() {
+    let assumes = |nodes: &[&str]| {
+        let sites = nodes.iter().zip(["East", "East", "West", "East"]);
+        let lines: Vec<_> = sites.map(|(node, site)| format!("given {node} site={site}")).collect();
+        let survey = survey_until(&setup("isr", &[("like", "kafka".to_owned())], &lines), |_, _| true);
+        Table::of(&survey).summary.contains("assumes that the loss of a site never stops Controller")
+    };
+    assert!(assumes(&["b1", "b2", "b3"]));
+    assert!(!assumes(&["b1", "b2", "b3", "ctrl"]));
+}

@@ -37,6 +37,7 @@ fn resilience(survey: &Survey, baseline: &Outcome) -> String {
         &weak_points,
         &leaders_site(survey),
         &services(survey),
+        &services_without_site(survey),
         &risk(survey, baseline),
     ])
 }
@@ -66,6 +67,23 @@ fn services(survey: &Survey) -> String {
         "{names} each stand for a replicated service, which no single crash takes down.",
         names = names_in_words(&names)
     )
+}
+
+/// No run loses such a service with a site, although its real replicas are somewhere.
+fn services_without_site(survey: &Survey) -> String {
+    let names = titles_of_services_without_site(survey);
+    if names.is_empty() || survey.cluster().sites.is_empty() {
+        return String::new();
+    }
+    t!(
+        "The table assumes that the loss of a site never stops {names}. That takes replicas in at least three sites.",
+        names = names_in_words(&names)
+    )
+}
+
+fn titles_of_services_without_site(survey: &Survey) -> Vec<String> {
+    let cluster = survey.cluster();
+    cluster.titles(&cluster.services.iter().copied().filter(|it| cluster.site_of(*it).is_none()).collect())
 }
 
 /// The runs can miss a loss that needs bad timing or a series of failures, so the lab is asked too.
@@ -275,9 +293,7 @@ fn timing(survey: &Survey) -> String {
 
 /// Real replicas are somewhere, and a partition can go either way.
 fn services_in_splits(survey: &Survey) -> String {
-    let cluster = survey.cluster();
-    let names = cluster
-        .titles(&cluster.services.iter().copied().filter(|it| cluster.site_of(*it).is_none()).collect());
+    let names = titles_of_services_without_site(survey);
     if names.is_empty() || !survey.groups().iter().any(|group| group.kind.is_split()) {
         return String::new();
     }

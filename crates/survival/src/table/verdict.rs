@@ -64,6 +64,9 @@ fn one_side(working: Option<usize>, failure: &Failure) -> String {
         Some(side) if failure.kind == Kind::SiteSplit => {
             t!("works only in {site}", site = &failure.labels[side])
         }
+        Some(1) if let Some(services) = &failure.tiebreaker => {
+            t!("works only on the side with {services}", services)
+        }
         Some(side) if failure.sides[side].len() > failure.sides[1 - side].len() => {
             t!("works only on the larger side").to_owned()
         }

@@ -263,7 +263,7 @@ fn remark(world: &World, Leadership { leader, isr, .. }: Leadership) -> Option<S
         .filter(|broker| has_controller(world, *broker))
         .collect();
     Some(if !has_controller(world, leader) {
-        t!("Without the controller, a failed broker can't be replaced.").to_owned()
+        t!("Without the controller, no new leader can be elected.").to_owned()
     } else if !behind.is_empty() {
         tn!(
             behind.len() as u64,
