@@ -1,5 +1,23 @@
 import { THOROUGH, assert, axe, pageTest, ready, sample } from "./support/lib.mjs";
-import { button, dialog, eventually, fromMenu, go, leaders, node, noDialog, oneLeader, seek, select, split, state, tab, tool, write } from "./support/lab.mjs";
+import {
+  choose,
+  button,
+  dialog,
+  eventually,
+  fromMenu,
+  go,
+  leaders,
+  node,
+  noDialog,
+  oneLeader,
+  seek,
+  select,
+  split,
+  state,
+  tab,
+  tool,
+  write,
+} from "./support/lab.mjs";
 
 const clean = async (page, where, within) => assert.deepEqual(await axe(page, { within, bothThemes: !within }), [], where);
 // Scan only the tab's panel; the rest of the page is scanned once.
@@ -37,7 +55,7 @@ pageTest("axe finds no violations in five dialogs", { route: "#/raft?seed=42" },
     [button(page, "Write"), "Write"],
     [button(page, "Share this moment"), "Share this moment"],
     [{ click: () => fromMenu(page, "Keyboard shortcuts") }, "Shortcuts"],
-    [{ click: async () => button(await select(page, "n2"), "Set clock…").click() }, "Set the clock"],
+    [{ click: async () => choose(await select(page, "n2"), "Set clock…") }, "Set the clock"],
   ]) {
     await open.click();
     await dialog(page, name).waitFor();

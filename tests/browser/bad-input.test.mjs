@@ -1,5 +1,5 @@
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { alert, button, cuts, enter, eventually, glided, go, leaders, oneLeader, seek, seekUntil, select, state, tab } from "./support/lab.mjs";
+import { choose, alert, button, cuts, enter, eventually, glided, go, leaders, oneLeader, seek, seekUntil, select, state, tab } from "./support/lab.mjs";
 
 // A well-formed link with the version byte 99.
 const NEWER = "Y2Zyb20gdGhlIGZ1dHVyZWSh";
@@ -83,7 +83,7 @@ if (THOROUGH)
     await oneLeader(page);
     for (const name of ["n1", "n2", "n3", "n4", "n5", "c1", "c2"]) {
       const bar = await select(page, name);
-      await bar.getByRole("button", { name: "Isolate", exact: true }).click();
+      await choose(bar, "Isolate");
       await glided(page);
     }
     await eventually("seven cuts", async () => (await cuts(page).count()) === 7);

@@ -1,24 +1,23 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { eventually, nodes, seek, seekUntil, select, tab } from "./support/lab.mjs";
+import { choose, eventually, nodes, seek, seekUntil, select, tab } from "./support/lab.mjs";
 
 const spoken = async (page, name) => (await nodes(page)).find((node) => node.name === name).spoken;
 
 pageTest("a replica can be made Byzantine, is labelled with its fault, and can be made honest again", { route: "#/pbft" }, async ({ page }) => {
   await seek(page, 100);
   const bar = await select(page, "r3");
-  await bar.getByRole("button", { name: "Make it lie…" }).click();
-  await bar.getByRole("button", { name: "wrong result", exact: true }).click();
+  await choose(bar, "wrong result");
   await eventually("r3 is said to lie", async () => (await spoken(page, "r3")).endsWith("Byzantine: wrong result"));
   // The stage also labels the Byzantine node in words.
   assert.match(await page.getByRole("group", { name: "Stage", exact: true }).textContent(), /wrong result/);
-  await bar.getByRole("button", { name: "Make it honest" }).click();
+  await choose(await select(page, "r3"), "Make it honest");
   await eventually("r3 is honest", async () => !(await spoken(page, "r3")).includes("Byzantine"));
 });
 
 pageTest("a client is offered equivocation but not the wrong-result fault of replicas", { route: "#/pbft" }, async ({ page }) => {
   await seek(page, 100);
   const bar = await select(page, "c1");
-  await bar.getByRole("button", { name: "Make it lie…" }).click();
+  await bar.getByRole("button", { name: "More actions" }).click();
   await bar.getByRole("button", { name: "equivocates", exact: true }).waitFor();
   assert.equal(await bar.getByRole("button", { name: "wrong result", exact: true }).count(), 0);
 });

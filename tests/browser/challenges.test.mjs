@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { THOROUGH, assert, axe, newPage, pageTest, ready, sample } from "./support/lib.mjs";
 import {
+  choose,
   announced,
   boxOf,
   breakIt,
@@ -29,7 +30,7 @@ const item = (page, id) => page.locator(`[data-challenge="${id}"]`);
 
 async function timeOut(page, name) {
   const bar = await select(page, name);
-  await bar.getByRole("button", { name: "Time out now", exact: true }).click();
+  await choose(bar, "Time out now");
 }
 
 // Plays in real time, so that simulated seconds pass quickly even on a busy machine.
@@ -42,8 +43,6 @@ async function play(page) {
 async function breakElectionSafety(page) {
   await seek(page, 300);
   await timeOut(page, "n2");
-  // On a phone, n2's bar covers n4.
-  await page.keyboard.press("Escape");
   await timeOut(page, "n4");
   await play(page);
   await card(page).waitFor();
@@ -121,7 +120,7 @@ pageTest("a challenge opens from the list, and Next challenge opens the followin
   assert.equal((await about(page)).goal, "two leaders at once");
   await seek(page, 400);
   const bar = await select(page, "n1");
-  await bar.getByRole("button", { name: "Isolate", exact: true }).click();
+  await choose(bar, "Isolate");
   await play(page);
   await card(page)
     .getByText(/Done in 1 action \(par:? 1\)/)

@@ -1,6 +1,6 @@
 // Tests the linearizability verdict on the clients' history: the diagram, the text and the table.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { eventually, oneLeader, seek, state, tab, write } from "./support/lab.mjs";
+import { choose, eventually, oneLeader, seek, state, tab, write } from "./support/lab.mjs";
 
 const check = (panel, name) => panel.locator(`[data-check="${name}"]`);
 const verdict = (panel, name) => check(panel, name).getAttribute("data-verdict");
@@ -36,10 +36,10 @@ pageTest("a lost write violates linearizability, and the unexplained read is mar
   // n2 is elected after the entry is committed, but before the entry reaches n2.
   await seek(page, 332);
   await page.locator('[data-node="n2"]').click();
-  await page.getByRole("toolbar", { name: "n2", exact: true }).getByRole("button", { name: "Time out now" }).click();
+  await choose(page.getByRole("toolbar", { name: "n2", exact: true }), "Time out now");
   await seek(page, 600);
   await page.locator('[data-node="n2"]').click();
-  await page.getByRole("toolbar", { name: "n2", exact: true }).getByRole("button", { name: "Read…" }).click();
+  await choose(page.getByRole("toolbar", { name: "n2", exact: true }), "Read…");
   const form = page.getByRole("dialog", { name: "Read", exact: true });
   await form.getByRole("button", { name: "Read", exact: true }).click();
   await page.locator("dialog").waitFor({ state: "detached" });

@@ -1,5 +1,6 @@
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
 import {
+  choose,
   alert,
   button,
   cells,
@@ -74,7 +75,7 @@ pageTest("a read returns the written value", { route: "#/raft?seed=42", still: t
   await write(page, { value: "7" });
   await seekUntil(page, "committed", () => agree(page, 2), { step: 20 });
   await node(page, leader.name).click();
-  await page.getByRole("toolbar", { name: leader.name, exact: true }).getByRole("button", { name: "Read…" }).click();
+  await choose(page.getByRole("toolbar", { name: leader.name, exact: true }), "Read…");
   await dialog(page, "Read").getByRole("button", { name: "Read", exact: true }).click();
   const clients = await tab(page, "Clients");
   const row = clients.getByRole("row").filter({ hasText: "read(x)" });

@@ -1,5 +1,6 @@
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
 import {
+  choose,
   another,
   boxOf,
   button,
@@ -34,7 +35,7 @@ pageTest(
     const next = await another(page, leader.name);
     assert.ok(next.epoch > leader.epoch, `term ${next.epoch} after ${leader.epoch}`);
 
-    await bar.getByRole("button", { name: "Restart", exact: true }).click();
+    await choose(await select(page, leader.name), "Restart");
     await status(page, leader.name, "up");
     await seekUntil(page, "it follows", async () => {
       const back = (await servers(page)).find(({ name }) => name === leader.name);
@@ -64,11 +65,11 @@ pageTest("the kill tool kills and restarts with a click each", { route: "#/raft?
 pageTest("a paused leader is replaced, and steps down when it resumes", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
-  await bar.getByRole("button", { name: "Pause node", exact: true }).click();
+  await choose(bar, "Pause node");
   await status(page, leader.name, "paused");
   assert.match(await node(page, leader.name).getAttribute("aria-label"), /paused$/);
   await another(page, leader.name);
-  await bar.getByRole("button", { name: "Resume node", exact: true }).click();
+  await choose(await select(page, leader.name), "Resume node");
   await status(page, leader.name, "up");
   await seekUntil(page, "it has stepped down", async () => {
     const found = await leaders(page);
@@ -79,7 +80,7 @@ pageTest("a paused leader is replaced, and steps down when it resumes", { route:
 pageTest("an isolated leader is replaced, and steps down when the partition heals", { route: "#/raft?seed=42", quick: true }, async ({ page }) => {
   const leader = await oneLeader(page);
   const bar = await select(page, leader.name);
-  await bar.getByRole("button", { name: "Isolate", exact: true }).click();
+  await choose(bar, "Isolate");
   await eventually("a cut", async () => (await cuts(page).count()) === 1);
   const next = await another(page, leader.name);
   assert.ok(next.epoch > leader.epoch);
@@ -125,7 +126,7 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   await seek(page, 300);
   const bar = await select(page, "n3");
   const form = page.getByRole("dialog", { name: "Set the clock" });
-  await bar.getByRole("button", { name: "Set clock…" }).click();
+  await choose(bar, "Set clock…");
   await form.getByLabel("Offset (ms)").fill("soon");
   await form.getByRole("button", { name: "Set the clock" }).click();
   await form
@@ -160,13 +161,12 @@ pageTest("turning to vector clocks puts the kill tool away, and explains their n
 pageTest("a stalled disk shows on the node, and a wiped disk comes with a warning beside the guarantees", { route: "#/raft?seed=42" }, async ({ page }) => {
   const { name } = await oneLeader(page);
   const bar = await select(page, name);
-  await bar.getByRole("button", { name: "Disk…" }).press("Enter");
-  await page.keyboard.press("Enter");
+  await choose(bar, "Stall disk");
   await eventually("the disk has stalled", async () => /disk stalled$/.test(await node(page, name).getAttribute("aria-label")));
   await status(page, name, "up");
-  await bar.getByRole("button", { name: "Unstall disk" }).click();
+  await choose(await select(page, name), "Unstall disk");
   await eventually("the disk works", async () => /up$/.test(await node(page, name).getAttribute("aria-label")));
-  await bar.getByRole("button", { name: "Wipe disk" }).click();
+  await choose(await select(page, name), "Wipe disk");
   await status(page, name, "crashed");
   await (await tab(page, "Break it")).getByRole("note", { name: "Broken assumption" }).getByText("lost its disk").waitFor();
   await button(page, "Broken assumption").click();
@@ -176,8 +176,7 @@ pageTest("a stalled disk shows on the node, and a wiped disk comes with a warnin
 pageTest("wiping the last copy of acknowledged data is reported immediately, with its cause", { route: "#/split-brain?seed=1" }, async ({ page }) => {
   await seek(page, 3000);
   const bar = await select(page, "bank");
-  await bar.getByRole("button", { name: "Disk…" }).click();
-  await bar.getByRole("button", { name: "Wipe disk" }).click();
+  await choose(bar, "Wipe disk");
   await page
     .getByRole("alert")
     .getByText(/is violated: .* Cause: .*disk/)

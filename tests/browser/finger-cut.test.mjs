@@ -44,6 +44,11 @@ async function checkFingers(page, place) {
   if (await page.evaluate(() => document.documentElement.scrollHeight > innerHeight + 50)) {
     assert.ok((await drag([0.03, 0.8], [0.08, 0.2])) > 0, "a vertical swipe scrolls");
     assert.equal(await cuts.count(), 1);
+  } else {
+    await cuts.click();
+    await cuts.waitFor({ state: "detached" });
+    await drag([0.62, 0.99], [0.64, 0.01]);
+    await cuts.waitFor();
   }
 }
 
@@ -52,6 +57,6 @@ exampleTest("a diagonal finger drag cuts a figure, and a vertical one scrolls it
   await checkFingers(page, page.locator("#yours"));
 });
 
-pageTest("a diagonal finger drag cuts a lab", { ...PHONE, route: "#/raft?seed=42", still: true }, ({ page }) => checkFingers(page, page));
+pageTest("a diagonal or vertical finger drag cuts a lab", { ...PHONE, route: "#/raft?seed=42", still: true }, ({ page }) => checkFingers(page, page));
 
 pageTest("a diagonal finger drag cuts the first page's stage", { ...PHONE, route: "#/", still: true }, ({ page }) => checkFingers(page, page));

@@ -1,6 +1,7 @@
 // Tests the page around the stage: the room that it leaves, its controls and the common header.
 import { SIZES, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
 import {
+  choose,
   boxOf,
   button,
   eventually,
@@ -92,7 +93,7 @@ pageTest("the skip link leads to the first node", { route: "#/raft", fresh: true
   assert.equal(await page.evaluate(() => document.activeElement.dataset.node), "n1");
 });
 
-pageTest("the keyboard's focus moves on from Kill to a node, and stays on a node's own Kill", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the keyboard's focus moves on from Kill to a node, and from a node's own Kill back to that node", { route: "#/raft?seed=42" }, async ({ page }) => {
   const focused = () => page.evaluate(() => document.activeElement.dataset.node ?? document.activeElement.textContent);
   await seek(page, 400);
   await button(page, "Kill nodes").press("Enter");
@@ -100,19 +101,27 @@ pageTest("the keyboard's focus moves on from Kill to a node, and stays on a node
   await page.keyboard.press("Escape");
   const bar = await select(page, "n2");
   await bar.getByRole("button", { name: "Kill", exact: true }).press("Enter");
-  await eventually("the same button now restarts", async () => (await focused()) === "Restart");
+  await bar.waitFor({ state: "detached" });
+  assert.equal(await focused(), "n2");
+  await page.keyboard.press("Enter");
+  await bar.waitFor();
+  await page.keyboard.press("Tab");
+  assert.equal(await focused(), "Restart");
 });
 
-pageTest("Kill acts on the selected node, or else shows a hint until Escape is pressed", { route: "#/raft" }, async ({ page }) => {
+pageTest("Kill shows a hint until Escape is pressed, and a node's actions take the tools' place until one is chosen", { route: "#/raft" }, async ({ page }) => {
   await seek(page, 400);
   await tool(page, "Kill");
   await page.getByText("Click or tap a node to kill it.").waitFor();
   await page.keyboard.press("Escape");
   await page.getByText("Click or tap a node to kill it.").waitFor({ state: "detached" });
-  await select(page, "n2");
-  await button(page, "Kill nodes").click();
-  await status(page, "n2", "crashed");
-  assert.equal(await node(page, "n1").getAttribute("data-status"), "up");
+  const before = await boxOf(stage(page));
+  const bar = await select(page, "n2");
+  assert.ok(await button(page, "Kill nodes").isHidden());
+  assert.deepEqual(await boxOf(stage(page)), before);
+  await choose(bar, "Stall disk");
+  await button(page, "Kill nodes").waitFor();
+  assert.equal(await bar.count(), 0);
 });
 
 pageTest("the Time slider is as long as the scenario", { route: "#/crdt", still: true }, async ({ page, url }) => {
@@ -230,3 +239,17 @@ if (THOROUGH)
     await page.getByRole("option").first().click();
     await eventually("the lab opens", async () => (await page.locator('[data-lab="raft"]').count()) === 0);
   });
+
+const PROJECTOR = { size: { width: 1280, height: 720 }, route: "#/lesson/quorums?step=3", still: true };
+
+pageTest("on a projector, a panel takes the place of a lesson's text, and the stage keeps its size", PROJECTOR, async ({ page }) => {
+  await button(page, "Present").click();
+  await button(page, "All controls").click();
+  await button(page, "Kill nodes").waitFor();
+  const before = await boxOf(stage(page));
+  await button(page, "Panels").click();
+  const panel = await boxOf(await tab(page, "Settings"));
+  assert.deepEqual(await boxOf(stage(page)), before);
+  assert.ok(panel.x + panel.width <= before.x + 1);
+  assert.ok((await boxOf(page.locator(".lesson-foot .primary"))).y >= panel.y + panel.height);
+});

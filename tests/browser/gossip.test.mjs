@@ -1,5 +1,5 @@
 import { assert, pageTest } from "./support/lib.mjs";
-import { breakIt, button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
+import { choose, breakIt, button, dialog, enter, eventually, node, nodes, seek, select, split, tab } from "./support/lab.mjs";
 
 // Returns the latest values of the epidemic curves: {susceptible, infective, removed}. Empty before the update starts.
 const curves = (panel) =>
@@ -49,7 +49,7 @@ pageTest(
   async ({ page }) => {
     await seek(page, 1_500);
     const bar = await select(page, "n7");
-    await bar.getByRole("button", { name: "Make an update", exact: true }).click();
+    await choose(bar, "Make an update");
     await seek(page, 3_000);
     await node(page, "n3").click();
     const panel = await tab(page, "Inspect");

@@ -88,7 +88,6 @@ for (const size of sample(PHONES, 2, 1)) {
       }
       await bar.getByRole("button", { name: "Kill", exact: true }).click();
       await status(page, leader.name, "crashed");
-      await bar.getByRole("button", { name: "Close" }).click();
       await tool(page, "Cut");
       await stroke(page, [
         [0.1, 0.5],
@@ -211,3 +210,11 @@ for (const [id, label] of [
     await page.getByRole("dialog").getByRole("combobox", { name: "Node" }).waitFor();
   });
 }
+
+pageTest("on a phone, a lab has Find in its menu", { route: "#/raft", size: "phone", touch: true, still: true }, async ({ page }) => {
+  await button(page, "Menu").click();
+  await button(page, "Find a topic").click();
+  await page.keyboard.type("gossip");
+  await page.locator('[data-href*="gossip"]').first().click();
+  await page.waitForURL(/gossip/);
+});

@@ -1,6 +1,6 @@
 // Tests that screen readers are told what the screen shows.
 import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
-import { announced, button, dialog, nodes, seek, select, tab } from "./support/lab.mjs";
+import { choose, announced, button, dialog, nodes, seek, select, tab } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const OPTIONS = { still: true, reducedMotion: true };
@@ -14,6 +14,7 @@ pageTest(
     const bar = page.getByRole("toolbar", { name: "Bank A", exact: true });
     await button(bar, "Kill").click();
     await announced(page, /^Bank A killed$/);
+    await page.getByRole("button", { name: /^Bank A, / }).click();
     await button(bar, "Restart").click();
     await announced(page, /Bank A restarted$/);
   },
@@ -28,7 +29,7 @@ for (const id of THOROUGH ? native("list").map((lab) => lab.id) : ["acid"]) {
     await tab(page, "Inspect");
     const labels = () => page.locator("[aria-label]").evaluateAll((all) => all.map((one) => one.ariaLabel));
     const spoken = await labels();
-    await button(await select(page, all.at(-1).name), "Isolate").click();
+    await choose(await select(page, all.at(-1).name), "Isolate");
     spoken.push(...(await labels()), ...(await page.evaluate(() => [...globalThis.announcements])));
     assert.deepEqual(
       spoken.filter((text) => text.split(/\W+/).some((word) => hidden.includes(word))),

@@ -19,8 +19,6 @@ async function crowd(page) {
   const bar = await select(page, "n2");
   await bar.getByRole("button", { name: "Kill", exact: true }).click();
   await status(page, "n2", "crashed");
-  // On a small stage, the node's toolbar lies over the banner.
-  await bar.getByRole("button", { name: "Close" }).click();
   await button(page, "Dismiss").click();
   await seek(page, 900);
   await seek(page, 700);

@@ -109,17 +109,6 @@ pageTest(
   },
 );
 
-pageTest("on a phone, no node's buttons cover the finger table", { ...STILL, route: "#/chord", size: { width: 390, height: 844 } }, async ({ page }) => {
-  const top = await boxOf(page.locator(".drawing").getByText(/^Finger table/));
-  const bottom = await boxOf(page.locator(".drawing").getByText("successor", { exact: true }).last());
-  for (const card of await page.locator("[data-node]").all()) {
-    await card.click();
-    const bar = await boxOf(page.locator(".stage-view").getByRole("toolbar"));
-    assert.ok(bar.y >= bottom.y + bottom.height || bar.y + bar.height <= top.y, `the buttons are at ${bar.y}, and the table at ${top.y}`);
-    await page.keyboard.press("Escape");
-  }
-});
-
 pageTest(
   "on a phone, a long outcome and the sentence after it can be read in full",
   { ...STILL, route: "#/two-phase-commit", size: WINDOWS[2] },

@@ -1,8 +1,8 @@
 // Cuts that are made by hand in the snapshots lab.
 import { assert, pageTest } from "./support/lib.mjs";
-import { eventually, seek, select, stage } from "./support/lab.mjs";
+import { choose, eventually, seek, select, stage } from "./support/lab.mjs";
 
-const record = async (page, bank) => (await select(page, bank)).getByRole("button", { name: "Record state" }).click();
+const record = async (page, bank) => choose(await select(page, bank), "Record state");
 
 // Bank A has recorded its balance, and its later payment reaches Bank B at 50 ms.
 for (const [ms, verdict, size] of [

@@ -36,6 +36,7 @@ pageTest("a site is killed, restarted and isolated like a node, with the keyboar
   await site(page, "Frankfurt", false).waitFor();
   assert.deepEqual(await crashed(page), []);
 
+  await heading(page, "Frankfurt").click();
   await button(bar, "Isolate").click();
   await eventually("the site is cut off", async () => (await cuts(page).count()) === 1);
 

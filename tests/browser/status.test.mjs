@@ -1,12 +1,12 @@
 // Tests the status line and the coloured timeline.
 import { assert, axe, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, frames, hurry, mainButton, play, seek, select, split, stage } from "./support/lab.mjs";
+import { choose, boxOf, button, eventually, frames, hurry, mainButton, play, seek, select, split, stage } from "./support/lab.mjs";
 
 const line = (page, state) => page.locator(`[data-status-state="${state}"]`);
 
 async function toMajority(page, action) {
   for (const name of ["n1", "n2", "n3"]) {
-    await button(await select(page, name), action).click();
+    await choose(await select(page, name), action);
     await page.keyboard.press("Escape");
   }
 }

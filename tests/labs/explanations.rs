@@ -60,7 +60,7 @@ pub fn complaints(marks: &Marks, layout: &Layout, size: (f64, f64)) -> Vec<Strin
         if words.title.trim().is_empty() || !words.sentence.is_empty() && !words.sentence.ends_with('.') {
             wrong.push(format!("a title or a full stop is missing: {words:?}"));
         }
-        let place = explanation.place(TOOLTIP, size, layout, None);
+        let place = explanation.place(TOOLTIP, size, layout);
         let mark = layout.on_screen(&explanation.area);
         let is_small = explanation.line.is_empty() && mark.height < 60.0;
         if !place.inside(size) || is_small && place.overlaps(&mark) {

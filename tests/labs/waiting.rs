@@ -45,7 +45,7 @@ pub fn every_waiting_message_can_be_picked_and_stays_put(lab: &'static Lab) {
     let mut playback = Playback::from_player(at_opening(lab));
     playback.handle_msg(Side::Left, Msg::ByHand(true));
     for _ in 0..3 {
-        let work = main_work(&playback.player(), None);
+        let work = main_work(&playback.player());
         if let Some(work) = work {
             playback.handle_msg(Side::Left, Msg::Act(work.input));
         }

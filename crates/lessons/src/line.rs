@@ -47,7 +47,7 @@ pub fn read(line: &str, player: &Player) -> Result<Vec<Input>, ActionError> {
 /// Tells a lab's author why the line isn't possible now.
 pub fn read_with_buttons(line: &str, player: &Player) -> Result<Vec<Input>, String> {
     if line == "press" {
-        return Ok(vec![main_work(player, None).ok_or("there is no main button")?.input]);
+        return Ok(vec![main_work(player).ok_or("there is no main button")?.input]);
     }
     let Some(label) = line.strip_prefix("split ") else {
         return read(line, player).map_err(|why| why.to_string());

@@ -55,7 +55,7 @@ pub fn header_view(extras: HeaderExtras) -> Html {
         </>
     };
     html! {
-        <header class={class!("top site", title.is_some().then_some("titled"), is_shared.then_some("shared"))}>
+        <header class={class!("top site", title.is_some().then_some("titled"), is_shared.then_some("shared"))} onclick={Callback::from(open_find)}>
             { skip_link }
             { brand }
             if is_site { <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links(is_own_code) }</nav> }
@@ -63,7 +63,12 @@ pub fn header_view(extras: HeaderExtras) -> Html {
             if is_site { <SearchBox /> } else { <span class="grow wide-only"></span> }
             { buttons }
             <Menu class="more" name={t!("Menu")} {label}>
-                if is_site { <div class="menu-group narrow-only">{ section_links(is_own_code) }</div> }
+                if is_site {
+                    <div class="menu-group narrow-only">
+                        if title.is_some() { <button type="button" data-opens-find="">{ t!("Find a topic") }</button> }
+                        { section_links(is_own_code) }
+                    </div>
+                }
                 { menu }
                 <div class="menu-group">
                     <a href="#/glossary">{ icon(icons::BOOK) }{ t!("Glossary") }</a>
@@ -73,6 +78,20 @@ pub fn header_view(extras: HeaderExtras) -> Html {
             </Menu>
         </header>
     }
+}
+
+/// Where the title has taken the place of *Find*, an entry in the menu brings the field back while it has the focus.
+/// The header handles the click, because the menu first takes the focus for its own button.
+fn open_find(event: MouseEvent) {
+    let target: web_sys::Element = event.target_unchecked_into();
+    let Some(Ok(Some(header))) = target.has_attribute("data-opens-find").then(|| target.closest("header"))
+    else {
+        return;
+    };
+    // A hidden field can't take the focus.
+    let _ = header.set_attribute("data-finding", "");
+    platform::focus_first(&[".find .field"]);
+    let _ = header.remove_attribute("data-finding");
 }
 
 fn section_links(is_own_code: bool) -> Html {

@@ -8,7 +8,7 @@ use super::sentence::Sentence;
 use super::status::run_status_view;
 use super::{Event, LabPage, goal};
 use crate::page::plugins;
-use crate::page::run::actions::{ActionsProps, actions_view, tool_hint_view};
+use crate::page::run::actions::{ActionsProps, action_bar_view, actions_view, tool_hint_view};
 use crate::page::run::by_hand::by_hand_view;
 use crate::page::run::dialogs::{Props as DialogProps, active_dialog_view};
 use crate::page::run::incident::incident_caption;
@@ -37,6 +37,8 @@ use yew::prelude::*;
 #[derive(Default)]
 pub struct ControlSlots {
     pub actions: Html,
+    /// The selection's actions, where there are no tools whose place they could take.
+    pub action_bar: Option<Html>,
     pub goal: Html,
     pub status_line: Html,
     pub warnings: Html,
@@ -74,8 +76,10 @@ impl LabPage {
             && embedding.is_none_or(|embedding| embedding.controls == EmbedControls::Full);
         let mut actions = Html::default();
         let mut warnings = Html::default();
+        let props = ActionsProps::new(&self.playback, Side::Left, &self.dispatch);
+        let props = props.with_permissions(self.place.permissions());
+        let action_bar = (!has_tools).then(|| memo_view(props.clone(), action_bar_view));
         if has_tools {
-            let props = ActionsProps::new(&self.playback, Side::Left, &self.dispatch);
             actions = memo_view(props.with_resizing(self.active_lesson.is_none()), actions_view);
             warnings = html! { <>{ clock_key_view(&self.playback, self.active_lesson.is_some()) }{ warnings_view(&self.playback) }</> };
         }
@@ -95,6 +99,7 @@ impl LabPage {
         };
         ControlSlots {
             actions,
+            action_bar,
             by_hand: has_buttons.then(|| by_hand_view(&self.playback, &self.dispatch)),
             kill_hint: embedding.and_then(|_| self.hint(has_buttons)),
             goal: html! { <>{ self.goal_line(ctx) }{ notice_banner_view(result, &self.dispatch, &close) }</> },

@@ -49,6 +49,7 @@ impl LabPage {
                 if embedding.controls == EmbedControls::None { { status.clone() } }
                 <div class="stage-foot">{ controls.notices }{ controls.kill_hint }</div>
                 { controls.by_hand }
+                { controls.action_bar }
             </>
         };
         html! {

@@ -347,8 +347,8 @@ impl LabPage {
                 { self.workbench() }
                 <main>
                     <div class="title-row">{ parts.title }</div>
+                    { self.stage_place([parts.above, controls.goal, controls.status_line, html! { <>{ controls.warnings }{ controls.by_hand }{ controls.action_bar }</> }]) }
                     <div class="actions">{ controls.actions }</div>
-                    { self.stage_place([parts.above, controls.goal, controls.status_line, html! { <>{ controls.warnings }{ controls.by_hand }</> }]) }
                     <div class="narration">{ controls.sentence }{ parts.start_line }{ controls.notices }</div>
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }{ parts.diagram_button }</div>

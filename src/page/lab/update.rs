@@ -203,6 +203,7 @@ impl LabPage {
             }
             Some(Msg::Lesson(turn)) => {
                 self.playback.close_question();
+                self.playback.end_selection();
                 self.handle_lesson_msg(turn);
             }
             Some(Msg::Select(Some(selection))) if self.try_answer_question_with_node(selection) => {}

@@ -1,6 +1,7 @@
 //! The labelled buttons that act on a run (*Kill*, *Split*, *Heal*, *Nodes* and the lab's main command), and the hint
 //! that explains an armed tool.
 
+use super::action_bar::ActionBarView;
 use super::keys::refocus_after_click;
 use super::main_button::MainButton;
 use crate::page::widgets::icons::{self, icon};
@@ -8,9 +9,10 @@ use crate::page::widgets::memo::memo_view;
 use crate::page::widgets::menu::Menu;
 use crate::platform;
 use netsplit_engine::controls::resizing::{SizeChange, resizing, size_changes};
-use netsplit_engine::controls::{Dialog, Msg, Playback, PlayerHandle, Selection, Tool};
+use netsplit_engine::controls::{
+    ActionBar, Dialog, Msg, Permissions, Playback, PlayerHandle, Selection, Tool,
+};
 use netsplit_engine::player::{Side, queries};
-use netsplit_sim::{Health, Input};
 use netsplit_text::t;
 use yew::prelude::*;
 
@@ -19,6 +21,7 @@ pub struct ActionsProps {
     player: PlayerHandle,
     tool: Tool,
     selection: Option<Selection>,
+    permissions: Permissions,
     offers_resizing: bool,
     dispatch: Callback<Msg>,
 }
@@ -29,9 +32,14 @@ impl ActionsProps {
             player: playback.player_at_last_panel_refresh(side).clone(),
             tool: playback.tool,
             selection: playback.stage_selection(),
+            permissions: Permissions::ALL,
             offers_resizing: false,
             dispatch: dispatch.clone(),
         }
+    }
+
+    pub fn with_permissions(self, permissions: Permissions) -> Self {
+        ActionsProps { permissions, ..self }
     }
 
     /// Adding a node can start a new run, which a lesson or a comparison couldn't follow.
@@ -43,51 +51,38 @@ impl ActionsProps {
 pub fn actions_view(props: &ActionsProps) -> Html {
     let player = props.player.get();
     let ask = |msg: Msg| props.dispatch.reform(move |_: MouseEvent| msg.clone());
-    let node = match props.selection {
-        Some(Selection::Node(node)) => Some(node),
-        _ => None,
-    };
-    let frame = player.frame();
-    let victim =
-        node.filter(|node| frame.nodes.get(node.index()).is_some_and(|node| node.health != Health::Crashed));
     let is_killing = props.tool == Tool::Kill;
-    let kill = match victim {
-        _ if is_killing => Msg::Tool(Tool::Select),
-        Some(node) => Msg::Act(Input::Crash(node)),
-        None => Msg::Tool(Tool::Kill),
-    };
-    let arms_tool = matches!(kill, Msg::Tool(Tool::Kill));
     let kill = props.dispatch.reform(move |event: MouseEvent| {
         // A click without a count comes from the keyboard, whose next step is to choose a node.
-        if arms_tool && event.detail() == 0 {
+        if !is_killing && event.detail() == 0 {
             platform::focus_first(&[".node[tabindex='0']"]);
         }
-        kill.clone()
+        Msg::Tool(if is_killing { Tool::Select } else { Tool::Kill })
     });
     let repairs = queries::inputs_that_heal(&player.timeline);
     // A disabled button would lose the keyboard's focus as soon as it has been pressed.
     let is_whole = repairs.is_empty();
     let heal = (!is_whole).then(|| ask(Msg::ActAll(repairs)));
-    let dispatch = props.dispatch.clone();
-    let give_work = props.dispatch.reform(move |msg: Msg| {
-        if node.is_some() {
-            dispatch.emit(Msg::CloseActionBar);
-        }
-        msg
-    });
     html! {
         <div class="tools" role="group" aria-label={t!("Tools")} onclick={refocus_after_click()}>
             <button class="btn danger" aria-label={t!("Kill nodes")} aria-pressed={is_killing.to_string()} onclick={kill}
-                title={t!("Kill the selected node, or the next node that you click")}>
+                title={t!("Kill the next node that you click")}>
                 { icon(icons::KILL) }{ t!("Kill") }
             </button>
             <button class="btn danger" aria-label={t!("Split the network")} aria-haspopup="dialog" onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
             if props.offers_resizing && resizing(&player).is_some() { { nodes_menu(props) } }
-            <MainButton player={props.player.clone()} {node} dispatch={give_work} />
+            <MainButton player={props.player.clone()} dispatch={props.dispatch.clone()} />
+            { action_bar_view(props) }
         </div>
     }
+}
+
+/// Renders the actions of the selection, if it has any.
+pub fn action_bar_view(props: &ActionsProps) -> Html {
+    let bar = props.selection.and_then(|it| ActionBar::of(&props.player.get(), it, props.permissions));
+    html! { if let Some(bar) = bar { <ActionBarView {bar} dispatch={props.dispatch.clone()} /> } }
 }
 
 fn nodes_menu(props: &ActionsProps) -> Html {

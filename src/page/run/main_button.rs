@@ -4,15 +4,12 @@ use crate::page::widgets::icons::{self, icon};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::requests::{main_work, main_work_refusal};
 use netsplit_engine::controls::{Dialog, Msg, PlayerHandle, primary_protocol_command};
-use netsplit_sim::NodeId;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
 
 #[derive(Properties, PartialEq)]
 pub struct MainButtonProps {
     pub player: PlayerHandle,
-    #[prop_or_default]
-    pub node: Option<NodeId>,
     #[prop_or_default]
     pub is_small: bool,
     pub dispatch: Callback<Msg>,
@@ -23,12 +20,11 @@ pub fn MainButton(props: &MainButtonProps) -> Html {
     // This text sets the width, so that the buttons don't move whenever the value changes.
     let widest = use_mut_ref(String::new);
     let player = props.player.get();
-    let node = props.node;
     let Some(command) = primary_protocol_command(player.world()) else { return Html::default() };
     let name = tr(command.label);
     let small = props.is_small.then_some("small");
-    let details = move || Msg::Dialog(Some(Dialog::Command(command.name, node)));
-    let work = main_work(&player, node);
+    let details = move || Msg::Dialog(Some(Dialog::Command(command.name, None)));
+    let work = main_work(&player);
     let label = work.as_ref().map_or(name, |work| &work.label).to_owned();
     let mut widest = widest.borrow_mut();
     if label.chars().count() > widest.chars().count() {
@@ -38,7 +34,7 @@ pub fn MainButton(props: &MainButtonProps) -> Html {
     // The run can use the value up between the last refresh and the click.
     let onclick = props.dispatch.reform(move |_: MouseEvent| {
         let player = handle.get();
-        match main_work(&player, node) {
+        match main_work(&player) {
             Some(work) => Msg::Act(work.input),
             None => main_work_refusal(&player).map_or_else(details, Msg::ShowError),
         }

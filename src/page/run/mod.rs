@@ -1,5 +1,6 @@
 //! The views of a run and its controls. Labs, lessons and comparisons are assembled from these.
 
+pub mod action_bar;
 pub mod actions;
 pub mod by_hand;
 pub mod diagram;

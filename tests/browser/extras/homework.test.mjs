@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest } from "../support/lib.mjs";
 import { answerAll, download, exercises, field } from "../support/homework.mjs";
-import { button, enter, eventually, go, lab, pause, seek, select } from "../support/lab.mjs";
+import { choose, button, enter, eventually, go, lab, pause, seek, select } from "../support/lab.mjs";
 import { native } from "../support/native.mjs";
 
 // A native test made this hand-in, which has full marks.
@@ -77,7 +77,7 @@ pageTest(
     await seek(page, 300);
     for (const name of ["n2", "n4"]) {
       const before = page.url();
-      await button(await select(page, name), "Time out now").click();
+      await choose(await select(page, name), "Time out now");
       await page.keyboard.press("Escape");
       await eventually("the address has the action", () => page.url() !== before);
     }

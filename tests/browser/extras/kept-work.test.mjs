@@ -2,7 +2,7 @@
 import { readFileSync } from "node:fs";
 import { DOWNLOADS, assert, axe, pageTest } from "../support/lib.mjs";
 import { download, field } from "../support/homework.mjs";
-import { button, eventually, go, lab, seek, select } from "../support/lab.mjs";
+import { choose, button, eventually, go, lab, seek, select } from "../support/lab.mjs";
 
 const link = (page, name) => page.getByRole("link", { name, exact: true });
 const advice = (page) => page.getByText("Your browser might delete this work");
@@ -24,7 +24,7 @@ pageTest(
     await lab(page).waitFor();
     await seek(page, 300);
     for (const name of ["n2", "n4"]) {
-      await button(await select(page, name), "Time out now").click();
+      await choose(await select(page, name), "Time out now");
       await page.keyboard.press("Escape");
     }
     const before = page.url();

@@ -257,6 +257,11 @@ export async function select(page, name) {
   return bar;
 }
 
+// Presses one of a toolbar's actions, which is in its menu if it doesn't fit in the row.
+export async function choose(bar, name) {
+  await (await inSight(button(bar, name), bar.locator("[aria-expanded=false]"))).click();
+}
+
 export function status(page, name, wanted) {
   return eventually(`${name} is ${wanted}`, async () => (await node(page, name).getAttribute("data-status")) === wanted);
 }

@@ -33,7 +33,7 @@ fn held(playback: &Playback) -> usize {
 fn every_lab_accepts_its_work_its_splits_and_its_size_changes() {
     for lab in labs::all() {
         let mut playback = open(lab.about.id, &[]);
-        let work = main_work(&playback.player(), None).map(|work| Msg::Act(work.input));
+        let work = main_work(&playback.player()).map(|work| Msg::Act(work.input));
         let splits = suggested_splits(&playback.player());
         assert!(!splits.is_empty(), "{}", lab.about.id);
         let sizes = size_changes(&playback.player()).into_iter().flatten().filter_map(|change| change.msg);
@@ -49,7 +49,7 @@ fn each_press_of_the_main_button_writes_another_value() {
     for id in ["raft", "zab"] {
         let mut playback = open(id, &[]);
         let [first, second] = [(); 2].map(|()| {
-            let input = main_work(&playback.player(), None).unwrap().input;
+            let input = main_work(&playback.player()).unwrap().input;
             ask(&mut playback, Msg::Act(input.clone()));
             input.command().unwrap().1.arg("value").unwrap().to_owned()
         });

@@ -46,7 +46,7 @@ impl Clicker {
                 playback.notice = None;
                 return Some(Msg::Seek(from));
             }
-            Msg::Select(_) | Msg::CloseActionBar | Msg::Spotlight(_) | Msg::Blackout | Msg::Tool(_) => {
+            Msg::Select(_) | Msg::Spotlight(_) | Msg::Blackout | Msg::Tool(_) => {
                 return Some(msg);
             }
             _ => {
@@ -94,6 +94,7 @@ impl Clicker {
         let is_by_hand = playback.player().world().holds_messages();
         let takes_time = !is_by_hand && from.at + 1 < to.at;
         playback.close_question();
+        playback.end_selection();
         playback.set_playing(takes_time);
         self.way = Some(Way { from, to, seconds: 0.0, next_event: is_by_hand.then_some(0.0) });
         if takes_time {

@@ -34,6 +34,7 @@ pub mod splits;
 mod status_logs;
 pub mod text_editing;
 
+pub use action_bar::{Action, ActionBar};
 pub use by_hand::next_by_hand;
 pub use carry_over::carry_over_inputs;
 pub use clicker::Clicker;

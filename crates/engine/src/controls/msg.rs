@@ -173,8 +173,6 @@ pub enum Msg {
     /// Compare the run with another run.
     Compare(ComparisonTarget),
     Select(Option<Selection>),
-    /// Take the selected node's action bar off the stage. The inspector still shows the node.
-    CloseActionBar,
     Tool(Tool),
     /// Show or hide the vector clocks of nodes, messages and events.
     ToggleVectorClocks,

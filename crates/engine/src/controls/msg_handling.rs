@@ -52,7 +52,6 @@ impl Playback {
                 self.runs.switch_branch(branch);
             }
             Msg::Select(selection) => self.select(side, selection),
-            Msg::CloseActionBar => self.close_action_bar(),
             Msg::Tool(tool) => self.pick_up_tool(tool),
             Msg::ToggleVectorClocks => self.toggle_vector_clocks(),
             Msg::ToggleOutline => self.is_outline = !self.is_outline,
@@ -207,14 +206,14 @@ impl Playback {
     }
 }
 
-/// Closes the action bar and puts the tool for killing away, if the reader has turned to something else.
+/// Ends the selection and puts the tool for killing away, if the reader has turned to something else.
 fn end_finished_task(playback: &mut Playback, side: Side, msg: &Msg) {
+    playback.end_selection_if_done(msg);
     // Killing a site takes several inputs, but is no different from killing a node.
     if matches!(msg, Msg::ActAll(inputs) if sites::describe_action(inputs, playback.current_player(side)).is_some())
     {
         return;
     }
-    playback.close_action_bar_if_done(msg);
     if playback.tool == Tool::Kill && msg.starts_another_task() {
         playback.put_tool_away();
     }

@@ -15,8 +15,8 @@ const VALUE: &str = "value";
 const OPERATIONS_SEARCHED: usize = 1_000;
 
 /// Returns what the main button does, or `None` if the reader has to choose the details.
-pub fn main_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
-    player.world().work().or_else(|| general_work(player, selected))
+pub fn main_work(player: &Player) -> Option<Work> {
+    player.world().work().or_else(|| general_work(player))
 }
 
 /// If every node that could take the main command has crashed, says so. Its dialog could only refuse.
@@ -39,7 +39,7 @@ pub fn main_work_refusal(player: &Player) -> Option<String> {
 }
 
 /// Fills in the main command as its dialog would, for a lab that supplies no work of its own.
-fn general_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
+fn general_work(player: &Player) -> Option<Work> {
     let command = primary_protocol_command(player.world())?;
     let frame = player.frame();
     // In a command that is about another node, the choice of that node is the point.
@@ -47,8 +47,7 @@ fn general_work(player: &Player, selected: Option<NodeId>) -> Option<Work> {
         return None;
     }
     let running = |node: NodeId| frame.nodes.get(node.index()).filter(|node| node.health == Health::Up);
-    let selected = selected.filter(|node| running(*node).is_some_and(|node| command.at.contains(&node.kind)));
-    let target = selected.or_else(|| natural_target(&frame, command));
+    let target = natural_target(&frame, command);
     let attempt = |values: &SortedMap<&'static str, String>| {
         let input = command_input(player, command, target, values).ok()?;
         running(input.command()?.0)?;

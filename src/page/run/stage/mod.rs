@@ -1,6 +1,5 @@
 //! The stage and its pointer and keyboard interactions.
 
-mod action_bar;
 mod cuts;
 mod layout_animation;
 mod node;

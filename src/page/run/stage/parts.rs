@@ -1,6 +1,5 @@
 //! The parts of the stage that load on demand: what only some runs draw, and the code that answers a pointer.
 
-use super::action_bar::action_bar_view;
 use super::cuts::{heal_buttons_view, shading_view, stroke_view};
 use super::pointer::{MessageDrag, PointerHandlers, REACTIONS, Reactions};
 use super::props::StageProps;
@@ -42,7 +41,6 @@ static PARTITIONS: Lazy<Partitions> = lazy!(
 /// The code that answers a pointer. A run moves without it, so it loads after the first frame.
 #[derive(Clone, Copy)]
 pub struct Input {
-    pub action_bar: fn(&StageProps, &Drawing, &Stage, Callback<Rect>) -> Html,
     pub tooltip: fn(Scene) -> Html,
     pub reactions: Reactions,
     pub gesture: fn(&PointerHandlers, &Layout) -> Shapes,
@@ -54,7 +52,6 @@ type DrawStroke = fn(Option<&DrawnCut>, &[String], Rect, &[Spot]) -> Html;
 
 static INPUT: Lazy<Input> = lazy!(
     stage_input: Input = Input {
-        action_bar: action_bar_view,
         tooltip: tooltip_view,
         reactions: REACTIONS,
         gesture: gesture_shapes,

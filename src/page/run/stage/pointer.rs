@@ -270,7 +270,7 @@ impl PointerContext {
                     return false;
                 }
                 let is_swipe = touched_ms.is_some_and(|since| event.time_stamp() - since < GRAB_MS);
-                if is_swipe && way.y.abs() > SCROLL_SLOPE * way.x.abs() {
+                if is_swipe && way.y.abs() > SCROLL_SLOPE * way.x.abs() && can_page_scroll(event) {
                     gesture.action = PointerAction::Nothing;
                     return false;
                 }
@@ -440,6 +440,13 @@ pub const REACTIONS: Reactions = Reactions {
 /// Returns the closest element that matches `selector`, starting from the event's target.
 fn closest(event: &MouseEvent, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok().flatten()
+}
+
+/// An embed can't tell, because it might be in a frame of its host's page.
+fn can_page_scroll(event: &PointerEvent) -> bool {
+    let root = web_sys::window().and_then(|window| window.document()?.document_element());
+    closest(event, ".lab:not(.embed, .playground)").is_none()
+        || root.is_none_or(|root| root.scroll_height() > root.client_height())
 }
 
 /// Prevents a touch drag from also scrolling the page. CSS can't do this for part of an SVG, and Yew's own

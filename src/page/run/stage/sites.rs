@@ -1,22 +1,18 @@
-//! The part of the stage that only a run with sites loads: their boxes, their headings as buttons, and their action bar.
+//! The part of the stage that only a run with sites loads: their boxes, and their headings as buttons.
 
-use super::action_bar::{anchor_at, button, close, use_anchored};
 use super::props::StageProps;
-use crate::page::run::keys::refocus_after_click;
 use crate::page::widgets::markup::shapes_view;
 use crate::page::widgets::memo::memo_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::stage::arrange::with_sites;
-use netsplit_draw::stage::drawing::{DrawSites, Drawing, Stage, draw_sites};
-use netsplit_draw::stage::layout::action_bar::Anchor;
-use netsplit_draw::stage::primitives::geometry::Rect;
+use netsplit_draw::stage::drawing::{DrawSites, draw_sites};
 use netsplit_draw::stage::primitives::measures::{HAIR, LARGE_CORNER};
 use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_draw::stage::sites::SiteHeading;
-use netsplit_engine::controls::sites::{isolate, kill_or_restart};
-use netsplit_engine::controls::{Msg, Permissions, PlayerHandle, Selection, Tool};
+use netsplit_engine::controls::sites::kill_or_restart;
+use netsplit_engine::controls::{Msg, Selection, Tool};
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Health, Input, NodeId, Picture, names_or_count};
+use netsplit_sim::{Picture, names_or_count};
 use netsplit_text::t;
 use std::rc::Rc;
 use yew::prelude::*;
@@ -26,7 +22,6 @@ pub struct Sites {
     pub arrange: fn(Rc<Picture>, &Moment) -> Rc<Picture>,
     pub draw: DrawSites,
     pub buttons: fn(&StageProps, &[SiteHeading]) -> Html,
-    pub action_bar: fn(&StageProps, &Drawing, &Stage, &Callback<Rect>) -> Option<Html>,
 }
 
 pub static SITES: Lazy<Sites> = lazy!(
@@ -34,9 +29,6 @@ pub static SITES: Lazy<Sites> = lazy!(
         arrange: with_sites,
         draw: draw_sites,
         buttons: site_buttons_view,
-        action_bar: |props, drawing, stage, placed| {
-            site_action_bar_view(props, &drawing.sites, &|area| anchor_at(area, props, drawing, stage), placed)
-        },
     }
 );
 
@@ -110,61 +102,4 @@ pub fn site_buttons_view(props: &StageProps, headings: &[SiteHeading]) -> Html {
         })
     };
     html! { <g>{ for headings.iter().filter_map(button).map(|button| memo_view(button, SiteButton::view)) }</g> }
-}
-
-/// Renders the action bar beside the selected site, if one is selected.
-pub fn site_action_bar_view(
-    props: &StageProps,
-    headings: &[SiteHeading],
-    anchor: &dyn Fn(Rect) -> Anchor,
-    placed: &Callback<Rect>,
-) -> Option<Html> {
-    let heading = headings.iter().find(|heading| props.selection == Some(Selection::Site(heading.site)))?;
-    Some(html! {
-        <SiteActionBar player={props.player.clone()} site={heading.site} anchor={anchor(heading.area)} placed={placed.clone()}
-            permissions={props.permissions} dispatch={props.dispatch.clone()} />
-    })
-}
-
-#[derive(Properties, PartialEq)]
-struct SiteActionBarProps {
-    player: PlayerHandle,
-    site: usize,
-    anchor: Anchor,
-    placed: Callback<Rect>,
-    permissions: Permissions,
-    dispatch: Callback<Msg>,
-}
-
-#[component]
-fn SiteActionBar(props: &SiteActionBarProps) -> Html {
-    let bar = use_node_ref();
-    let actions = actions(props);
-    let labels: String = actions.iter().map(|(_, label, _)| *label).collect();
-    use_anchored(bar.clone(), props.anchor.clone(), labels, props.placed.clone());
-    let name = props.player.get().world().sites().get(props.site).map(|site| site.title.clone());
-    html! {
-        <div class="bar" ref={bar} onclick={refocus_after_click()} role="toolbar" aria-label={name.clone()}>
-            <b>{ name }</b>
-            <>{ for actions.into_iter().map(|(key, label, msg)| button(key, label, &props.dispatch, msg)) }</>
-            { close(&props.dispatch) }
-        </div>
-    }
-}
-
-/// Returns the key, the label and the message of each button. The first keeps its key, and so the keyboard's focus.
-fn actions(props: &SiteActionBarProps) -> Vec<(&'static str, &'static str, Msg)> {
-    let player = props.player.get();
-    let frame = player.frame();
-    let Some(site) = player.world().sites().get(props.site) else { return Vec::new() };
-    let is_down = site.is_down(&frame);
-    let is_crashed = |node: NodeId| frame.nodes[node.index()].health == Health::Crashed;
-    let label = if is_down { t!("Restart") } else { t!("Kill") };
-    let mut all = vec![("kill", label, Msg::ActAll(kill_or_restart(site, &frame)))];
-    if !is_down && site.nodes.iter().any(is_crashed) {
-        all.push(("restart", t!("Restart"), Msg::ActAll(site.inputs(Input::Restart))));
-    }
-    all.extend(isolate(site, player.world()).map(|cut| ("isolate", t!("Isolate"), Msg::Act(cut))));
-    all.retain(|(_, _, msg)| props.permissions.allows(msg));
-    all
 }

@@ -25,7 +25,6 @@ use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
 use netsplit_draw::stage::drawing::{Attention, Stage};
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::messages::tokens::LabelHistory;
-use netsplit_draw::stage::primitives::geometry::Rect;
 use netsplit_draw::stage::primitives::shape::side_class;
 use netsplit_draw::stage::static_figure::card;
 use netsplit_engine::controls::{Selection, Tool};
@@ -129,9 +128,6 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let offsets = use_mut_ref(NodeDragOffsets::default);
     let flights = use_mut_ref(Vec::new);
     let labels = use_mut_ref(LabelHistory::default);
-    // The bounds of the selection's action bar, which messages keep their words away from.
-    let bar_place = use_state_eq(|| None::<Rect>);
-    let placed = use_callback(bar_place.setter(), |place: Rect, bar_place| bar_place.set(Some(place)));
     let (stop, callbacks) = use_node_callbacks(props, &svg);
     let player = &*props.player.get();
     let light = &*props.light;
@@ -151,17 +147,10 @@ pub fn SvgStage(props: &StageProps) -> Html {
         node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
         message: selected_message(props.selection),
         hovered: hands.hovered,
-        bar: bar_place
-            .filter(|_| props.selection.is_some())
-            .map(|bar| bar.moved(layout.origin * -1.0).scaled(1.0 / layout.scale)),
         steps: props.reduced,
     };
     let stage = Stage { moment, picture: &picture, layout: &layout, cuts: &cuts, light, attention };
     let drawing = stage.draw_with(painters, labels.take());
-    let bar = input.filter(|_| !hands.busy).map(|input| {
-        let of_site = sites.and_then(|sites| (sites.action_bar)(props, &drawing, &stage, &placed));
-        of_site.unwrap_or_else(|| (input.action_bar)(props, &drawing, &stage, placed))
-    });
     let tooltip = input.map(|input| {
         (input.tooltip)(Scene {
             stage: props.clone(),
@@ -204,7 +193,6 @@ pub fn SvgStage(props: &StageProps) -> Html {
                 </g>
             </svg>
             { tooltip.unwrap_or_default() }
-            { bar.unwrap_or_default() }
             { failure.unwrap_or_default() }
         </div>
     }

@@ -277,8 +277,6 @@ impl Stage<'_> {
         // Headings and titles need more air than the words in a card.
         let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
         texts.extend(out.messages.texts().into_iter().map(|text| text.bounds().inflated(HAIR)));
-        // By hand, it is the bar that gives way.
-        texts.extend(self.attention.bar.filter(|_| !self.moment.world.holds_messages()));
         texts.extend(&self.cuts.buttons);
         let mut obstacles = [&out.solids[..], &texts[..]].concat();
         for card in out.cards.iter().flatten() {

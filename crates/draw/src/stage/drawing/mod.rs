@@ -35,8 +35,6 @@ pub struct Attention {
     pub node: Option<NodeId>,
     pub message: Option<u64>,
     pub hovered: Option<u64>,
-    /// The area that the selection's action bar covers.
-    pub bar: Option<Rect>,
     /// Whether the reader prefers reduced motion.
     pub steps: bool,
 }

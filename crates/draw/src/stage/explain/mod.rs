@@ -48,9 +48,8 @@ pub struct Explanation {
 }
 
 impl Explanation {
-    /// Returns the place for a tooltip of this size on a stage of that size, all in CSS pixels. It keeps off the mark
-    /// and, if it can, off `obstacle`, which is in picture pixels.
-    pub fn place(&self, size: Point, stage: (f64, f64), layout: &Layout, obstacle: Option<Rect>) -> Rect {
+    /// Returns the place for a tooltip of this size on a stage of that size, all in CSS pixels. It keeps off the mark.
+    pub fn place(&self, size: Point, stage: (f64, f64), layout: &Layout) -> Rect {
         const WAYS: [(f64, f64); 8] = [
             (0.0, -1.0),
             (0.0, 1.0),
@@ -72,9 +71,8 @@ impl Explanation {
         let mark = anchors[1].inflated(GAP);
         let cost = |place: &Rect| {
             let is_on_line = self.line.iter().any(|piece| place.is_crossed_by(&piece.map(on_screen)));
-            let hidden = obstacle.map_or(0.0, |obstacle| place.shared(&layout.on_screen(&obstacle)));
             let crossing = if is_on_line { size.x * size.y } else { 0.0 };
-            Some(1_000.0 * place.shared(&mark) + 10.0 * hidden + crossing + place.shared(&anchors[0]))
+            Some(1_000.0 * place.shared(&mark) + crossing + place.shared(&anchors[0]))
         };
         cheapest(anchors.into_iter().flat_map(beside), cost).unwrap_or_default()
     }

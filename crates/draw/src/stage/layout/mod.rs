@@ -3,7 +3,6 @@
 //! Positions are in *picture pixels*, in which the smallest text is 12 high. The finished drawing is scaled
 //! by [`Layout::scale`].
 
-pub mod action_bar;
 pub mod branches;
 pub mod lifelines;
 pub(super) mod ring_scale;

@@ -4,10 +4,9 @@ use super::highlight::{HighlightReason, HighlightedNode, NodeListeners, highligh
 use super::paint::{NodeCanvasPainter, PaintContext, paint_messages};
 use super::palette::Palette;
 use super::pointer::{PointerHandlers, SwarmPointerContext, on_node_key_down, use_pointer_handlers};
-use crate::page::run::stage::action_bar::{NodeActionBar, message_action_bar_view};
 use crate::page::run::stage::cuts::{heal_buttons_view, shading_view, stroke_view};
 use crate::page::run::stage::props::StageProps;
-use crate::page::run::stage::sites::{site_action_bar_view, site_buttons_view};
+use crate::page::run::stage::sites::site_buttons_view;
 use crate::page::run::stage::tooltip::{Scene, tooltip_view};
 use crate::page::run::stage::view::{selected_cut, selected_message, tool_css_class};
 use crate::page::widgets::markup::shapes_view;
@@ -18,11 +17,8 @@ use netsplit_draw::numbers::px;
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Painters};
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::layout::action_bar::Anchor;
-use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
 use netsplit_draw::stage::primitives::geometry::{Point, Rect};
 use netsplit_draw::stage::primitives::shape::Shapes;
-use netsplit_draw::stage::route::Route;
 use netsplit_draw::stage::sites::{SiteDrawing, SiteHeading};
 use netsplit_draw::stage::swarm::cuts::{cuts, request, sides};
 use netsplit_draw::stage::swarm::grid::{Grid, with_legend};
@@ -90,9 +86,6 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
         let set = cursor.setter();
         move |selected| selected.iter().for_each(|node| set.set(*node))
     });
-    let anchor = |around| Anchor { around, room: stage, walls: Rc::default() };
-    let bar = site_action_bar_view(props, &sites, &anchor, &Callback::noop())
-        .unwrap_or_else(|| bar(props, &frame, &grid, stage, &air, hands.division.is_some()));
     let ground = ink.map(|ink| PaintContext {
         grid: grid.clone(),
         size: props.size,
@@ -133,7 +126,6 @@ pub fn SwarmCanvasStage(props: &StageProps) -> Html {
                 { stroke_view(division.as_deref(), player.node_titles(), stage, &[]) }
             </svg>
             { tooltip }
-            { bar }
         </div>
     }
 }
@@ -236,47 +228,4 @@ impl PointedNodes {
         let others = [self.selected, hovered].into_iter().flatten().filter(|node| *node != cursor);
         others.filter_map(|node| draw(node, None)).chain(draw(cursor, Some(listeners))).collect()
     }
-}
-
-/// Renders the action bar beside the selected node or message, unless a cut is being drawn.
-fn bar(props: &StageProps, frame: &Frame, grid: &Grid, room: Rect, air: &SwarmMessages, busy: bool) -> Html {
-    let anchor = |at: Point| Anchor {
-        around: Rect::around(at, 0.0, 0.0).inflated(grid.radius() + 8.0),
-        room,
-        walls: Rc::default(),
-    };
-    match props.selection.filter(|_| !busy) {
-        Some(Selection::Node(node)) if node.index() < frame.nodes.len() => {
-            let anchor = anchor(grid.at(node.index()));
-            html! { <NodeActionBar player={props.player.clone()} {node} {anchor} dispatch={props.dispatch.clone()} /> }
-        }
-        Some(Selection::Message(number)) => {
-            let Some(flight) = flight(&props.player, number, air) else { return Html::default() };
-            message_action_bar_view(&flight, anchor(flight.message_dot.at), props)
-        }
-        _ => Html::default(),
-    }
-}
-
-/// Returns the selected message if it is still in flight.
-fn flight(player: &PlayerHandle, number: u64, air: &SwarmMessages) -> Option<Flight> {
-    let player = player.get();
-    let message = player.trace().message(number)?;
-    Some(Flight {
-        number,
-        name: message.name,
-        face: message.style,
-        label: message.label.clone(),
-        sent_by: message.sent_by,
-        fate: message.fate,
-        held: message.due == netsplit_sim::Micros::MAX,
-        due: message.due,
-        progress: air.wanted?.share,
-        last_share: 1.0,
-        has_own_line: false,
-        dim: false,
-        emphasis: Emphasis::Usual,
-        route: Route::Straight(air.wanted?.at, air.wanted?.at),
-        message_dot: air.wanted?,
-    })
 }

@@ -129,7 +129,7 @@ impl Tip {
         set(&tooltip, "font-size", &length(font));
         set(&tooltip, "max-width", &length(width));
         let size = Point::new(f64::from(tooltip.offset_width()), f64::from(tooltip.offset_height()));
-        let place = shown.place(size, scene.stage.size, &scene.layout, scene.attention.bar);
+        let place = shown.place(size, scene.stage.size, &scene.layout);
         set(&tooltip, "left", &length(place.at.x));
         set(&tooltip, "top", &length(place.at.y));
     }
