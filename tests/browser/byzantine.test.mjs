@@ -6,7 +6,7 @@ const spoken = async (page, name) => (await nodes(page)).find((node) => node.nam
 pageTest("a replica can be made Byzantine, is labelled with its fault, and can be made honest again", { route: "#/pbft" }, async ({ page }) => {
   await seek(page, 100);
   const bar = await select(page, "r3");
-  await choose(bar, "wrong result");
+  await choose(bar, "Make it lie: wrong result");
   await eventually("r3 is said to lie", async () => (await spoken(page, "r3")).endsWith("Byzantine: wrong result"));
   // The stage also labels the Byzantine node in words.
   assert.match(await page.getByRole("group", { name: "Stage", exact: true }).textContent(), /wrong result/);
@@ -18,8 +18,8 @@ pageTest("a client is offered equivocation but not the wrong-result fault of rep
   await seek(page, 100);
   const bar = await select(page, "c1");
   await bar.getByRole("button", { name: "More actions" }).click();
-  await bar.getByRole("button", { name: "equivocates", exact: true }).waitFor();
-  assert.equal(await bar.getByRole("button", { name: "wrong result", exact: true }).count(), 0);
+  await bar.getByRole("button", { name: "Make it lie: equivocates", exact: true }).waitFor();
+  assert.equal(await bar.getByRole("button", { name: "wrong result" }).count(), 0);
 });
 
 pageTest("two Byzantine replicas out of four violate Safety", { route: "#/pbft?scenario=two-liars" }, async ({ page }) => {

@@ -190,7 +190,8 @@ impl LabPage {
                 _ => return None,
             };
         let player = self.player();
-        let has_room = self.shown_notice().is_none() && !player.world().holds_messages();
+        let is_selecting = self.playback.stage_selection().is_some();
+        let has_room = self.shown_notice().is_none() && !is_selecting && !player.world().holds_messages();
         let is_due = self.active_lesson.is_none() && player.timeline.history.last_action().is_none();
         (has_room && is_due).then(|| html! { <p class="kill-hint">{ hint }</p> })
     }

@@ -78,9 +78,10 @@ fn of_node(player: &Player, node: &NodeFrame) -> ActionBar {
         actions.extend(offered.map(|command| of_command(command, id)));
     }
     let lies = (1_u8..).zip(world.byzantine_faults()).filter(|(_, lie)| lie.at.contains(&node.kind));
-    actions.extend(lies.map(|(place, lie)| {
-        Action::act(tr(lie.label), Input::Byzantine(id, place)).with_hint(tr(lie.about))
-    }));
+    for (place, lie) in lies {
+        let label = t!("Make it lie: {how}", how = tr(lie.label));
+        actions.push(Action::act(&label, Input::Byzantine(id, place)).with_hint(tr(lie.about)));
+    }
     actions
         .extend(isolate_node_input(id, player.node_names().len()).map(|cut| Action::act(t!("Isolate"), cut)));
     actions.push(Action::new(t!("Set clock…"), Msg::Dialog(Some(Dialog::Skew(id)))));

@@ -2,7 +2,6 @@
 
 use super::cuts::{heal_buttons_view, shading_view, stroke_view};
 use super::pointer::{MessageDrag, PointerHandlers, REACTIONS, Reactions};
-use super::props::StageProps;
 use super::sites::{SITES, Sites};
 use super::tooltip::{Scene, tooltip_view};
 use crate::page::widgets::lazy_view::load_error_view;
@@ -11,7 +10,7 @@ use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{
-    DrawChart, DrawLanes, Drawing, Painters, Stage, draw_chart, draw_lanes, has_lanes, is_chart,
+    DrawChart, DrawLanes, Painters, draw_chart, draw_lanes, has_lanes, is_chart,
 };
 use netsplit_draw::stage::layout::{Layout, Spot};
 use netsplit_draw::stage::primitives::geometry::Rect;

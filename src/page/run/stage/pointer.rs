@@ -63,8 +63,6 @@ pub struct PointerHandlers {
     pub division: Option<DrawnCut>,
     /// The message that is being dragged from a node, if any.
     pub sending: Option<MessageDrag>,
-    /// Whether a drag or a stroke is in progress.
-    pub busy: bool,
 }
 
 /// A message that the reader is dragging from one node towards another.
@@ -492,13 +490,10 @@ pub fn use_pointer_handlers(
     let update = use_force_update();
     let hit_test = Rc::new(hit_test);
     let reactions = hit_test.reactions;
-    let (division, sending, busy) = match &gesture.borrow().action {
-        PointerAction::Drawing(stroke) => {
-            (reactions.and_then(|it| (it.divide)(&hit_test, stroke)), None, true)
-        }
-        PointerAction::Sending(sending) => (None, Some(*sending), true),
-        PointerAction::Dragging { .. } => (None, None, true),
-        _ => (None, None, false),
+    let (division, sending) = match &gesture.borrow().action {
+        PointerAction::Drawing(stroke) => (reactions.and_then(|it| (it.divide)(&hit_test, stroke)), None),
+        PointerAction::Sending(sending) => (None, Some(*sending)),
+        _ => (None, None),
     };
     let hovered = gesture.borrow().hovered;
     let aimed = gesture.borrow().aimed;
@@ -537,7 +532,6 @@ pub fn use_pointer_handlers(
         aimed,
         division,
         sending,
-        busy,
     }
 }
 
