@@ -1,6 +1,6 @@
 // Tests cuts that a finger draws, and swipes that scroll instead, on every kind of page that has a stage.
 import { assert, exampleTest, pageTest } from "./support/lib.mjs";
-import { eventually } from "./support/lab.mjs";
+import { eventually, glided } from "./support/lab.mjs";
 
 const PHONE = { size: "phone", touch: true, chromium: "it needs real touch events" };
 
@@ -47,7 +47,8 @@ async function checkFingers(page, place) {
   } else {
     await cuts.click();
     await cuts.waitFor({ state: "detached" });
-    await drag([0.62, 0.99], [0.64, 0.01]);
+    await glided(page);
+    await drag([0.4, 0.005], [0.42, 0.99]);
     await cuts.waitFor();
   }
 }

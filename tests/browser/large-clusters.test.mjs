@@ -53,6 +53,7 @@ pageTest("in a swarm, hovering names a node, a click selects it and its toolbar 
   const chosen = page.getByRole("button", { name: new RegExp(`^${name}, \\w+, up$`), pressed: true });
   await chosen.waitFor();
   await page.getByRole("toolbar", { name, exact: true }).getByRole("button", { name: "Kill" }).click();
+  await page.mouse.move(at.x, at.y);
   await eventually("it is down", async () => (await node(page, name).first().getAttribute("data-status")) === "crashed");
   assert.equal((await census(page)).crashed, 1);
 });
