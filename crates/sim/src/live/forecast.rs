@@ -5,6 +5,8 @@ use crate::{MS, Micros, NodeSet, RunOutcome, When};
 
 /// Most requests are served early, so they are checked this often.
 const EVENTS_BETWEEN_CHECKS: u64 = 24;
+/// An impairment can be over within a few messages, so a search for one checks this often.
+const EVENTS_BETWEEN_LOOKS: u64 = 4;
 /// A need that isn't met within this many cycles won't be.
 const CYCLES_PER_HORIZON: u64 = 20;
 /// An impairment that doesn't end within this many cycles lasts.
@@ -162,9 +164,24 @@ impl Forecast {
         self.run_until(self.spans.recovery, purpose, |condition| condition != Condition::Impaired)
     }
 
-    /// Whether the system is impaired again before long, as when every new leader is deposed.
+    /// Whether the system keeps getting impaired, as when every new leader is deposed. Once can be bad luck.
     pub fn relapses(&mut self, purpose: Purpose) -> bool {
-        self.run_until(self.spans.settling, purpose, |condition| condition == Condition::Impaired)
+        let is_impaired = |condition| condition == Condition::Impaired;
+        self.run_until(self.spans.settling, purpose, is_impaired)
+            && (!self.recovers(purpose)
+                || self.run_until(self.spans.recovery, purpose, is_impaired)
+                || self.is_exhausted())
+    }
+
+    /// Whether the system is impaired at any time up to `end`, if nothing is requested.
+    pub fn is_impaired_by(&mut self, end: Micros) -> bool {
+        while self.world.condition() != Condition::Impaired {
+            if self.is_exhausted() || self.now() >= end {
+                return false;
+            }
+            self.run(When { at: end, events: self.events() + EVENTS_BETWEEN_LOOKS });
+        }
+        true
     }
 
     fn run_until(&mut self, time: Micros, purpose: Purpose, is_reached: fn(Condition) -> bool) -> bool {

@@ -36,6 +36,8 @@ pub struct Observation {
     pub culprits: Vec<Fault>,
     /// The longest wait of a user who is served, in µs.
     pub longest_wait: Micros,
+    /// Whether all that is wrong is that requests take very long, with no node or link out of action.
+    pub(super) is_only_slow: bool,
     /// If the forecast ran out of events while a request could still succeed, how far it looked, in µs.
     pub(super) looked_ahead: Option<Micros>,
     /// The most violations that a copy of the world had in the end.
@@ -92,6 +94,7 @@ pub(super) fn observe(world: &dyn System, purpose: Purpose) -> Observation {
             causes: faults.noticeable(),
             culprits: Vec::new(),
             longest_wait: 0,
+            is_only_slow: false,
             looked_ahead: None,
             violations: 0,
             events: 0,
@@ -104,19 +107,29 @@ pub(super) fn observe(world: &dyn System, purpose: Purpose) -> Observation {
         faults,
         stays_impaired: false,
         serves_now: false,
+        has_failures: false,
     };
     for needs in needs_by_copy(world) {
         observer.try_needs(&needs);
     }
     observer.add_recent_failures();
-    let mut observation = Observation { state: observer.state(), ..observer.observation };
+    let is_only_slow = observer.is_only_slow();
+    let mut observation = Observation { state: observer.state(), is_only_slow, ..observer.observation };
     if observation.state.is_outage() && observation.causes.len() == 1 {
         observation.culprits.clone_from(&observation.causes);
     }
     observation
 }
 
-/// Whether the state could be `Recovering`. The first round of requests tells that, so this is quicker than a status.
+/// Whether the latest fault or repair has yet to impair the system, as when a node that is back will cause a rebalance.
+pub(super) fn is_trouble_ahead(world: &dyn System) -> bool {
+    let faults = world.faults();
+    let spans = Spans::new(world.timing(), &faults);
+    let settled_at = faults.changed_at.map(|at| at + spans.settling).filter(|at| *at > world.when().at);
+    settled_at.is_some_and(|at| !faults.is_lossy() && Forecast::new(world, spans).is_impaired_by(at))
+}
+
+/// Whether a recovery could hold up a user now. The first round of requests tells that, so this is quicker than a status.
 pub fn might_be_recovering(world: &dyn System) -> bool {
     let spans = Spans::new(world.timing(), &world.faults());
     let is_any_late =
@@ -145,6 +158,8 @@ struct Observer<'a> {
     stays_impaired: bool,
     /// Whether the first round met any need.
     serves_now: bool,
+    /// Whether a need that is met in the end keeps failing now and then.
+    has_failures: bool,
 }
 
 impl Observer<'_> {
@@ -230,6 +245,7 @@ impl Observer<'_> {
         self.observation.longest_wait = self.observation.longest_wait.max(longest_wait.unwrap_or(0));
         let is_too_slow = self.faults.is_slow() && now.wait >= Some(self.patience());
         let is_poor = is_too_slow || later.iter().any(|experience| self.is_poor(experience));
+        self.has_failures |= later.iter().any(|experience| experience.failures > 0);
         if is_poor {
             self.observation.poorly_served.insert(need.user);
         }
@@ -302,6 +318,7 @@ impl Observer<'_> {
             let was_given_up = matches!(operation.ended, Some((_, Outcome::Unknown)));
             if was_given_up && operation.invoked >= self.settled_at() && served.contains(operation.client) {
                 self.observation.poorly_served.insert(operation.client);
+                self.has_failures = true;
             }
         }
     }
@@ -325,6 +342,13 @@ impl Observer<'_> {
         } else {
             ServiceState::Working
         }
+    }
+
+    fn is_only_slow(&self) -> bool {
+        let Observation { unmet, poorly_served, causes, .. } = &self.observation;
+        let is_delay = |fault: &Fault| matches!(fault, Fault::SlowLinks(_) | Fault::Delays(_));
+        let has_other_trouble = !unmet.is_empty() || self.has_failures || self.stays_impaired;
+        !poorly_served.is_empty() && !has_other_trouble && causes.iter().all(is_delay)
     }
 
     fn patience(&self) -> Micros {

@@ -3,7 +3,7 @@
 use super::faults::{Titles, describe_faults, describe_partition, nodes_with, sentence_about, sentences};
 use super::forecast::Purpose;
 use super::hidden_outage::HiddenOutage;
-use super::observe::observe;
+use super::observe::{is_trouble_ahead, observe};
 use super::remedy::Advice;
 use super::{
     Description, Fault, Observation, Reach, ServiceState, Status, System, default_delay_max, reliance, remedy,
@@ -23,6 +23,8 @@ pub struct Outlook {
     observation: Option<Observation>,
     advice: Option<Advice>,
     hidden_outage: Option<HiddenOutage>,
+    /// Whether all is well for now, but the status would have to take that back.
+    is_trouble_ahead: bool,
 }
 
 impl Outlook {
@@ -47,8 +49,14 @@ pub(crate) fn status(world: &dyn System, outlook: &mut Outlook, wants_remedy: bo
     let observation = outlook.observation.get_or_insert_with(|| {
         let observation = observe(world, outlook.purpose);
         outlook.hidden_outage = HiddenOutage::find(world, &observation);
+        outlook.is_trouble_ahead = observation.state.is_green() && is_trouble_ahead(world);
         observation
     });
+    if outlook.is_trouble_ahead {
+        let detail = t!("The latest change hasn't had its full effect yet.");
+        let sides = world.describe(observation).sides;
+        return Status { sides, ..Status::new(ServiceState::Recovering, t!("Recovering."), detail) };
+    }
     let wants_remedy = wants_remedy && outlook.purpose == Purpose::Remedy;
     if wants_remedy && outlook.advice.is_none() && observation.state.is_outage() {
         match outlook.advice.insert(remedy::find(world, observation)) {
@@ -251,6 +259,7 @@ fn general_headline(world: &dyn System, observation: &Observation) -> &'static s
     match observation.state {
         ServiceState::Working => t!("Available."),
         ServiceState::Recovering => t!("Recovering."),
+        ServiceState::Partial if observation.is_only_slow => t!("Falling behind."),
         ServiceState::Partial => t!("Partly available."),
         ServiceState::Blocked if world.frame().nodes.iter().all(|node| node.health != Health::Up) => {
             t!("Unavailable.")
@@ -273,6 +282,9 @@ fn general_effect(observation: &Observation, titles: Titles) -> String {
         ServiceState::Blocked => observation
             .looked_ahead
             .map_or_else(String::new, |_| t!("Requests fail or wait for a very long time.").to_owned()),
+        ServiceState::Partial if observation.is_only_slow => {
+            t!("Requests succeed, but only after a long wait.").to_owned()
+        }
         ServiceState::Partial if observation.unmet.is_empty() => {
             sentence_about(&observation.poorly_served, titles, |_, nodes| {
                 t!("Service is slow or unreliable for {nodes}.", nodes)

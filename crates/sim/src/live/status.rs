@@ -29,6 +29,11 @@ impl ServiceState {
         matches!(self, ServiceState::Partial | ServiceState::Blocked)
     }
 
+    /// Whether all is well, which the page shows in green.
+    pub fn is_green(self) -> bool {
+        matches!(self, ServiceState::Working | ServiceState::Finished)
+    }
+
     /// The state's name in JSON and in `data-status-state`.
     pub fn as_str(self) -> &'static str {
         match self {

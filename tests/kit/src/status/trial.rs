@@ -13,8 +13,8 @@ use crate::runs::schedules_or;
 use netsplit_engine::lab::Lab;
 use netsplit_kit::lab::Settings;
 use netsplit_sim::{
-    DelayDistribution, DelayRule, Input, MS, Margin, Micros, NodeId, NodeSet, Outcome, ServiceState, Setting,
-    Sim, Status,
+    Condition, DelayDistribution, DelayRule, Input, MS, Margin, Micros, NodeId, NodeSet, Outcome,
+    ServiceState, Setting, Sim, Status, When,
 };
 use std::collections::BTreeSet;
 
@@ -265,7 +265,8 @@ impl Run<'_> {
             }
             ServiceState::Recovering if !is_lossy => {
                 let later = settled.status().map(|status| status.state);
-                let is_fine = self.judge(now, self.trial.prompt / 2).is_flawless();
+                let is_fine =
+                    self.judge(now, self.trial.prompt / 2).is_flawless() && !self.gets_impaired(now);
                 let lasts =
                     (later == Some(ServiceState::Recovering)).then_some("it's still recovering much later");
                 lasts.or(is_fine.then_some("nothing is wrong now"))
@@ -286,6 +287,19 @@ impl Run<'_> {
             _ => None,
         };
         complaint.map_or(Ok(()), |why| Err(why.to_owned()))
+    }
+
+    /// Whether the nodes' state goes on to show trouble, however briefly, although nothing is done to the world.
+    fn gets_impaired(&self, now: &dyn Sim) -> bool {
+        let mut world = now.fork();
+        let end = now.when().at + self.patience() / 2;
+        while world.next_event_time().is_some_and(|at| at <= end) {
+            world.run(When { at: end, events: world.when().events + 1 }, None);
+            if world.premises().is_some_and(|(condition, _)| condition == Condition::Impaired) {
+                return true;
+            }
+        }
+        false
     }
 
     fn try_remedy(&self, status: &Status, future: u64, lasting: &Experience) -> Result<(), String> {
