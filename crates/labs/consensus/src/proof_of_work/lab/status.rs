@@ -71,10 +71,23 @@ fn timing(world: &World) -> Timing {
 }
 
 fn condition(world: &World) -> Condition {
-    let is_impaired = dominant_attacker(world).is_some()
-        || VersionSplit::of(world).is_some()
-        || honest(world).into_iter().any(|miner| has_diverged(world, miner));
+    let is_impaired =
+        dominant_attacker(world).is_some() || VersionSplit::of(world).is_some() || stays_diverged(world);
     if is_impaired { Condition::Impaired } else { Condition::Normal }
+}
+
+/// Blocks that come in quick succession keep nodes apart too, but only until a missing one has been fetched.
+fn stays_diverged(world: &World) -> bool {
+    let apart = |world: &World| honest(world).into_iter().filter(|it| has_diverged(world, *it)).collect();
+    let miners: Vec<NodeId> = apart(world);
+    miners.iter().any(|miner| has_long_fork(world, *miner))
+        || !miners.is_empty() && !apart(&world.after(3 * world.slowest_delay()).live_context()).is_empty()
+}
+
+/// Whether a miner and the shop each have several blocks that the other lacks.
+fn has_long_fork(world: &World, miner: NodeId) -> bool {
+    let height = |node| world.node(node).disk.last().height;
+    shared_with_shop(world, miner).is_some_and(|shared| height(SHOP).min(height(miner)) > shared.height + 1)
 }
 
 /// Returns a miner that withholds blocks and has at least half of the hash rate that is at work.

@@ -51,7 +51,8 @@ fn timing(world: &World) -> Timing {
 }
 
 fn condition(world: &World) -> Condition {
-    let usual = HOPS * world.slowest_delay();
+    let Timing { hops, work, .. } = timing(world);
+    let usual = work + hops * world.slowest_delay();
     let is_impaired = stranded_lock(world).is_some()
         || repeated_timestamps(world) > 0
         || is_any_held_up(world, usual, &|client| world.monitors.open_since(client));
