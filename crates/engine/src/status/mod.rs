@@ -1,6 +1,8 @@
 //! The status of a run: a violation if there is one, or else the lab's own answer or a general one.
 
+pub mod failure;
 mod general;
+pub mod retell;
 
 use netsplit_sim::{NodeId, Outlook, ServiceState, Sim, Status, When};
 use netsplit_text::t;

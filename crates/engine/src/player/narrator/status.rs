@@ -8,9 +8,11 @@ use crate::player::input_kinds::is_work;
 use crate::player::pace::Pace;
 use crate::player::slices::timed;
 use crate::player::timeline::Timeline;
+use crate::status::failure::shows_failure;
+use crate::status::retell::{CanSay, looking_ahead, mentions, restricted, restricted_violation};
 use crate::status::{ViolationSummary, is_on_failing_side, service_status_from};
 use netsplit_sim::{
-    Condition, Frame, Micros, Need, NodeId, Outlook, Reach, ServiceState, Status, TimedInput, When,
+    Condition, Frame, Micros, Need, NodeId, Outlook, Picture, Reach, ServiceState, Status, TimedInput, When,
 };
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -51,20 +53,61 @@ impl StatusReport {
     fn new(timeline: &Timeline, titles: &[String], service: Rc<Status>) -> Self {
         let world = timeline.world();
         let violation = ViolationSummary::of(world);
-        StatusReport {
-            status: violation
-                .as_ref()
-                .map_or_else(|| service.clone(), |it| Rc::new(it.in_place_of(&service))),
-            is_violation_news: violation.as_ref().is_some_and(|it| is_violation_news(timeline, it.when)),
-            broken_assumptions: world
-                .broken_assumptions()
-                .iter()
-                .map(|line| line.plain_text(titles))
-                .collect(),
-            service,
-            violation,
-        }
+        let is_news = violation.as_ref().is_some_and(|it| is_violation_news(timeline, it.when));
+        let broken = world.broken_assumptions().iter().map(|line| line.plain_text(titles)).collect();
+        StatusReport::from_parts(service, violation, is_news, broken)
     }
+
+    fn from_parts(
+        service: Rc<Status>,
+        violation: Option<ViolationSummary>,
+        is_violation_news: bool,
+        broken_assumptions: Vec<String>,
+    ) -> Self {
+        let status =
+            violation.as_ref().map_or_else(|| service.clone(), |it| Rc::new(it.in_place_of(&service)));
+        StatusReport { status, service, violation, is_violation_news, broken_assumptions }
+    }
+
+    /// Returns the report without the words that can't be said to its reader.
+    #[must_use]
+    pub fn restricted(&self, can_say: CanSay) -> Self {
+        StatusReport::from_parts(
+            Rc::new(restricted(&self.service, can_say)),
+            self.violation.as_ref().map(|own| restricted_violation(own, can_say)),
+            self.is_violation_news,
+            self.broken_assumptions.iter().filter(|line| can_say(line)).cloned().collect(),
+        )
+    }
+
+    fn looking_ahead(&self) -> Self {
+        StatusReport::from_parts(
+            Rc::new(looking_ahead(&self.service)),
+            self.violation.clone(),
+            self.is_violation_news,
+            self.broken_assumptions.clone(),
+        )
+    }
+}
+
+/// Fits a report to the stage. It names no `hidden` node, and isn't green in the present tense beside a failure.
+pub(super) fn beside_stage(
+    mut report: Rc<StatusReport>,
+    timeline: &Timeline,
+    titles: &[String],
+    hidden: &[NodeId],
+) -> Rc<StatusReport> {
+    if !hidden.is_empty() {
+        let hidden_titles = || hidden.iter().filter_map(|node| titles.get(node.index()));
+        report = Rc::new(report.restricted(&|text| !hidden_titles().any(|title| mentions(text, title))));
+    }
+    let playhead = &timeline.playhead;
+    let has_failure =
+        |picture: Rc<Picture>| shows_failure(&picture, timeline.world(), playhead.time_us(), hidden);
+    if report.service.state.is_green() && playhead.picture().is_some_and(has_failure) {
+        report = Rc::new(report.looking_ahead());
+    }
+    report
 }
 
 fn is_violation_news(timeline: &Timeline, violation: When) -> bool {
