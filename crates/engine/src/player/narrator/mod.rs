@@ -42,6 +42,7 @@ pub struct Narrator {
     own_action: OwnActionCache,
     omits_sentences: bool,
     is_status_hidden: bool,
+    hidden_nodes: Vec<NodeId>,
     wording: Option<Rc<dyn Wording>>,
     /// Friendly names that a lesson has given to nodes.
     labels: Vec<(NodeId, String)>,
@@ -162,6 +163,12 @@ impl Narrator {
         self.is_status_hidden = is_hidden;
     }
 
+    /// Keeps the status from naming the nodes that the stage leaves out.
+    pub fn set_hidden_nodes(&mut self, nodes: &[NodeId]) {
+        self.revision += u64::from(nodes != self.hidden_nodes);
+        nodes.clone_into(&mut self.hidden_nodes);
+    }
+
     /// Leaves the remedy out of the status, which saves the slowest part of a forecast.
     pub fn omit_remedy(&mut self) {
         self.status.omits_remedy = true;
@@ -186,11 +193,12 @@ impl Narrator {
         if self.is_status_hidden {
             return None;
         }
-        let report = self.status.report(timeline, pace, self.names(timeline).titles);
-        Some(match &self.wording {
-            Some(wording) => wording.status(report),
-            None => report,
-        })
+        let titles = self.names(timeline).titles;
+        let mut report = self.status.report(timeline, pace, titles);
+        if let Some(wording) = &self.wording {
+            report = wording.status(report);
+        }
+        Some(status::beside_stage(report, timeline, titles, &self.hidden_nodes))
     }
 
     pub(super) fn status(&self, timeline: &Timeline, pace: &Pace) -> Rc<Status> {
