@@ -10,14 +10,9 @@ use netsplit_catalogue::{labs, lessons};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::moment::Moment;
 use netsplit_engine::player::{Player, StatusReport, Wording};
-use netsplit_engine::status::ViolationSummary;
 use netsplit_engine::words::{Piece, contains, forms_in, split_at_forms};
 use netsplit_lesson_format::{Block, Inline, Lesson, Step, plain};
-use netsplit_sim::{
-    Card, Figure, FingerTable, Gauge, IntervalChart, NodeId, Note, Part, Picture, Plot, Row, ServiceState,
-    Status,
-};
-use netsplit_text::t;
+use netsplit_sim::{Card, Figure, FingerTable, Gauge, IntervalChart, NodeId, Note, Part, Picture, Plot, Row};
 use std::cell::RefCell;
 use std::rc::Rc;
 
@@ -153,61 +148,6 @@ impl Vocabulary {
         player.narrator.set_wording(None);
         shown
     }
-
-    /// Returns the sentences before the first one with an untaught term. Those after it might refer to it.
-    fn known_sentences(&self, text: &str) -> String {
-        let known: String = text.split_inclusive(". ").take_while(|sentence| self.covers(sentence)).collect();
-        known.trim_end().to_owned()
-    }
-
-    fn plain_status(&self, own: &Status) -> Status {
-        let mut status = own.clone();
-        if !self.covers(&own.headline) {
-            plain_headline(own.state).clone_into(&mut status.headline);
-        }
-        if !self.covers(&own.detail) {
-            status.detail = self.known_sentences(&own.detail);
-        }
-        if !self.covers(&own.instruction) {
-            status.instruction.clear();
-            status.remedy.clear();
-        }
-        for side in status.sides.iter_mut().filter(|side| !self.covers(&side.text)) {
-            let text = if side.is_working { t!("this side works") } else { t!("this side is stuck") };
-            text.clone_into(&mut side.text);
-        }
-        status
-    }
-
-    fn plain_report(&self, own: &StatusReport) -> StatusReport {
-        let service = Rc::new(self.plain_status(&own.service));
-        let violation = own.violation.as_ref().map(|own| {
-            let headline = if self.covers(&own.headline) {
-                own.headline.as_str()
-            } else {
-                plain_headline(ServiceState::Violated)
-            };
-            ViolationSummary {
-                when: own.when,
-                headline: headline.to_owned(),
-                detail: self.known_sentences(&own.detail),
-            }
-        });
-        StatusReport {
-            status: violation
-                .as_ref()
-                .map_or_else(|| service.clone(), |it| Rc::new(it.in_place_of(&service))),
-            service,
-            violation,
-            is_violation_news: own.is_violation_news,
-            broken_assumptions: own
-                .broken_assumptions
-                .iter()
-                .filter(|line| self.covers(line))
-                .cloned()
-                .collect(),
-        }
-    }
 }
 
 impl Wording for Vocabulary {
@@ -218,7 +158,8 @@ impl Wording for Vocabulary {
     fn status(&self, report: Rc<StatusReport>) -> Rc<StatusReport> {
         let mut latest = self.latest.borrow_mut();
         latest.take_if(|[own, _]| !Rc::ptr_eq(own, &report));
-        let [_, plain] = latest.get_or_insert_with(|| [report.clone(), Rc::new(self.plain_report(&report))]);
+        let restricted = || Rc::new(report.restricted(&|text| self.covers(text)));
+        let [_, plain] = latest.get_or_insert_with(|| [report.clone(), restricted()]);
         plain.clone()
     }
 
@@ -236,18 +177,6 @@ impl Wording for Vocabulary {
         for figure in &mut picture.figures {
             trim_figure(figure, &keeps);
         }
-    }
-}
-
-fn plain_headline(state: ServiceState) -> &'static str {
-    match state {
-        ServiceState::Working => t!("The system works."),
-        ServiceState::Recovering => t!("The system is recovering."),
-        ServiceState::Partial => t!("The system works only in part."),
-        ServiceState::Blocked => t!("The system is stuck."),
-        ServiceState::Violated => t!("A guarantee was broken."),
-        ServiceState::Finished => t!("The system has finished."),
-        ServiceState::Unknown => t!("Watch the stage to see what still works."),
     }
 }
 

@@ -136,10 +136,11 @@ impl Figure {
         Ok(player)
     }
 
-    /// Applies the speed, and leaves the hidden parts out of the player's pictures.
+    /// Applies the speed, and leaves the hidden parts out of the player's pictures and its status.
     pub fn apply_to_player(&self, player: &mut Player) {
         player.pace.lock_mode(self.speed);
         player.picture_filter.clone_from(&self.filter);
+        player.narrator.set_hidden_nodes(&self.hidden_nodes);
     }
 
     /// Whether one of the [`FRAME_PARTS`] is hidden.
