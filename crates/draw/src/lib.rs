@@ -19,5 +19,6 @@ pub mod qr;
 pub mod relation;
 pub mod snippet;
 pub mod stage;
+pub mod status_line;
 pub mod text_export;
 pub mod tree;

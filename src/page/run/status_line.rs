@@ -2,6 +2,7 @@
 
 use crate::page::widgets::icons::icon;
 use crate::page::widgets::memo::memo_view;
+use netsplit_draw::status_line::{phone_room, remedy_label, short_remedy_label, split_detail};
 use netsplit_engine::controls::{Msg, Question};
 use netsplit_engine::player::{Player, StatusReport};
 use netsplit_sim::{Input, ServiceState, Status};
@@ -10,9 +11,6 @@ use std::rc::Rc;
 use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
-
-/// A remedy whose instruction has more letters than this gets a general label.
-const LABEL_LETTERS_MAX: usize = 26;
 
 /// How screen readers announce the changes of a status.
 #[derive(Clone, Copy)]
@@ -80,14 +78,16 @@ fn line_view(StatusLine { report, remedy_label, dispatch }: &StatusLine) -> Html
     } else {
         (&report.service, Question::Service)
     };
-    let detail = (!status.detail.is_empty()).then(|| format!(" {}", status.detail));
+    let badge = badge(report);
+    let (first, surplus) = split_detail(status, phone_room(&status.remedy, badge.is_some()));
+    let [first, surplus] = [first, surplus].map(|part| (!part.is_empty()).then(|| format!(" {part}")));
     html! {
         <div class="status-line" tabindex="-1"
             data-status-state={report.status.state.as_str()} data-service={status.state.as_str()}>
             { icon(state_icon(status.state)) }
             // A click or tap gives the text the focus, which unfolds whatever doesn't fit.
-            <p tabindex="-1"><b>{ status.headline.clone() }</b><span>{ detail }</span></p>
-            { badge_view(report, dispatch.as_ref()) }
+            <p tabindex="-1"><b>{ status.headline.clone() }</b><span>{ first }<span class="surplus">{ surplus }</span></span></p>
+            { badge.map(|badge| badge_view(badge, dispatch.as_ref())) }
             if let Some(dispatch) = dispatch {
                 <div class="status-buttons">
                     if !status.remedy.is_empty() { { remedy_button(status, remedy_label, dispatch) } }
@@ -98,41 +98,31 @@ fn line_view(StatusLine { report, remedy_label, dispatch }: &StatusLine) -> Html
     }
 }
 
-/// Renders a reminder of what the sentence leaves out. *Why?* lists the broken assumptions with either answer.
-fn badge_view(report: &StatusReport, dispatch: Option<&Callback<Msg>>) -> Html {
+/// A reminder of what the sentence leaves out. *Why?* lists the broken assumptions with either answer.
+struct Badge {
+    kind: &'static str,
+    label: &'static str,
+    title: String,
+}
+
+fn badge(report: &StatusReport) -> Option<Badge> {
     let (kind, label, title) = match &report.violation {
         Some(violation) if !report.is_violation_news => {
             ("violation", t!("Earlier violation"), violation.headline.clone())
         }
-        _ if report.broken_assumptions.is_empty() => return Html::default(),
+        _ if report.broken_assumptions.is_empty() => return None,
         _ => ("assumption", t!("Broken assumption"), report.broken_assumptions.join(" ")),
     };
+    Some(Badge { kind, label, title })
+}
+
+fn badge_view(Badge { kind, label, title }: Badge, dispatch: Option<&Callback<Msg>>) -> Html {
     let onclick = dispatch.map(|dispatch| dispatch.reform(|_: MouseEvent| Msg::Why(Question::Status)));
     html! {
         <button type="button" class="status-badge" data-badge={kind} aria-label={label} {title} disabled={dispatch.is_none()} {onclick}>
             { icon(state_icon(ServiceState::Violated)) }<span>{ label }</span>
         </button>
     }
-}
-
-fn remedy_label(status: &Status, titles: &[String]) -> String {
-    let heals = status.remedy.contains(&Input::HealAll);
-    let restarts = status.remedy.iter().filter(|input| matches!(input, Input::Restart(_))).count();
-    let does_more = status.remedy.len() > usize::from(heals) + restarts;
-    let general = match (does_more, heals) {
-        (true, _) => t!("Repair the system"),
-        (false, true) => t!("Heal and restart"),
-        (false, false) => t!("Restart nodes"),
-    };
-    let exact = match status.remedy[..] {
-        [Input::HealAll] => t!("Heal").to_owned(),
-        [Input::HealAll, Input::Restart(node)] | [Input::Restart(node), Input::HealAll] => {
-            t!("Heal and restart {node}", node = &titles[node.index()])
-        }
-        _ => status.instruction.trim_end_matches('.').to_owned(),
-    };
-    let is_short = exact.chars().count() <= LABEL_LETTERS_MAX && !exact.contains(". ");
-    if is_short { exact } else { general.to_owned() }
 }
 
 fn remedy_button(status: &Status, label: &str, dispatch: &Callback<Msg>) -> Html {
@@ -145,7 +135,11 @@ fn remedy_button(status: &Status, label: &str, dispatch: &Callback<Msg>) -> Html
         Msg::ActAll(remedy.clone())
     });
     let class = if status.remedy == [Input::HealAll] { "remedy heals" } else { "remedy" };
-    html! { <button type="button" {class} title={status.instruction.clone()} {onclick}>{ label }</button> }
+    html! {
+        <button type="button" {class} title={status.instruction.clone()} {onclick}>
+            <span class="remedy-full">{ label }</span><span class="remedy-short">{ short_remedy_label(&status.remedy) }</span>
+        </button>
+    }
 }
 
 fn state_icon(state: ServiceState) -> &'static str {
