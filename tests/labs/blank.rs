@@ -160,7 +160,7 @@ fn a_blank_commit_asks_all_participants_together_and_its_status_tells_of_a_no() 
         wait(&mut player, 500 * MS);
         assert_eq!(
             player.status().text(),
-            "T1 is aborted, because Participant 2 voted No. New transactions can commit."
+            "From now on: New transactions can commit. T1 is aborted, because Participant 2 voted No."
         );
     }
 }

@@ -186,7 +186,7 @@ fn undecided(world: &World) -> Description {
 
 fn blocked(world: &World, observation: &Observation) -> Description {
     if is_adversary_winning(world) {
-        let reason = t!("All processes are running, but the adversary delays every decisive message.");
+        let reason = t!("The adversary delays every decisive message. All processes are running.");
         return Description::new(t!("Undecided for ever."), reason);
     }
     let quorate: Vec<NodeId> = working(world).filter(|process| has_quorum(world, *process)).collect();
@@ -240,7 +240,7 @@ fn census(world: &World) -> String {
     let needed = world.config.quorum();
     let count = working(world).count() as u64;
     if count >= needed && !is_round_possible(world) {
-        return t!("A round needs {needed} working processes, and no side has that many.", needed);
+        return t!("A round needs {needed} working processes on one side.", needed);
     }
     tn!(
         count,

@@ -107,7 +107,7 @@ fn headline(world: &World, observation: &Observation) -> String {
     };
     match observation.state {
         _ if !is_safe(world, value) => t!("{value} is chosen, but it might not stay chosen.", value),
-        Blocked => t!("{value} stays chosen, but new proposals fail.", value),
+        Blocked => t!("{value} stays chosen, but proposals fail.", value),
         Partial if observation.unmet.iter().any(|need| need.part != LEARNING) => {
             t!("{value} stays chosen, but some proposals fail.", value)
         }

@@ -236,8 +236,8 @@ fn obstacle(world: &World, group: Group) -> String {
     } else if voters < needed {
         tn!(
             voters,
-            "Only {n} replica is running and voting correctly, and a quorum needs {needed}.",
-            "Only {n} replicas are running and voting correctly, and a quorum needs {needed}.",
+            "Only {n} replica is running and voting correctly. A quorum needs {needed}.",
+            "Only {n} replicas are running and voting correctly. A quorum needs {needed}.",
             needed
         )
     } else if group.voters.count() < needed {

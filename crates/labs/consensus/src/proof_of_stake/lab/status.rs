@@ -185,9 +185,9 @@ fn describe(world: &World, observation: &Observation) -> Description {
     };
     let share = group.percent();
     let evidence = if world.config.two_thirds {
-        t!("{share}% of the stake can vote together, and finality needs two thirds.", share)
+        t!("{share}% of the stake can vote together. Finality needs two thirds.", share)
     } else {
-        t!("{share}% of the stake can vote together, and finality needs more than half.", share)
+        t!("{share}% of the stake can vote together. Finality needs more than half.", share)
     };
     let description = match observation.state {
         Blocked if group.has_supermajority() => Description::new(t!("Blocks aren't finalized."), ""),

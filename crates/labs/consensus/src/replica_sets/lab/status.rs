@@ -149,7 +149,7 @@ fn shortage(world: &World, primary: Option<NodeId>) -> Option<String> {
         let needed = config.copies_needed();
         return (count < needed).then(|| {
             t!(
-                "The write concern needs {needed} members with data, but the primary finds only {count}.",
+                "The write concern needs {needed} members with data. The primary finds only {count}.",
                 needed,
                 count
             )

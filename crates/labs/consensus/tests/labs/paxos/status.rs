@@ -69,7 +69,7 @@ fn the_value_stays_chosen_while_a_cut_off_proposer_tries_in_vain() {
     assert_status(world, Finished, "debit 500 is chosen for good.");
     assert_eq!(world.ongoing_work(), []);
     apply(world, &cut(&[&[0, 1].map(NodeId), &[2, 3, 4, 5, 6].map(NodeId)]));
-    assert_status(world, Blocked, "debit 500 stays chosen, but new proposals fail.");
+    assert_status(world, Blocked, "debit 500 stays chosen, but proposals fail.");
     work_for(world, 100 * MS);
     assert_status(world, Blocked, "No proposer can reach a majority. Heal the network.");
     apply(world, &heal());
@@ -100,7 +100,7 @@ fn killing_the_proposers_does_not_end_an_outage() {
     for proposer in proposers {
         apply(world, &kill(proposer));
     }
-    assert_status(world, Blocked, "new proposals fail");
+    assert_status(world, Blocked, "but proposals fail");
 }
 
 #[test]

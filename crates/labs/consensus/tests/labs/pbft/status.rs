@@ -65,7 +65,7 @@ fn a_crash_and_a_liar_are_one_fault_too_many() {
     apply(world, &kill(R0));
     let requests = world.client_operations().len();
     for _ in 0..10 {
-        assert_status(world, Blocked, "voting correctly, and a quorum needs 3. Restart Replica 0.");
+        assert_status(world, Blocked, "voting correctly. A quorum needs 3. Restart Replica 0.");
         work_for(world, 300 * MS);
     }
     assert!(world.client_operations().len() <= requests + 1);

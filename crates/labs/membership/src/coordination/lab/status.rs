@@ -124,7 +124,7 @@ fn blocked(world: &World, observation: &Observation) -> Description {
         return Description::new(
             "",
             t!(
-                "{service} isn't working, so no znode can change and no session can expire.",
+                "{service} isn't working. No znode can change, and no session can expire.",
                 service = world.title(world.config.service())
             ),
         );

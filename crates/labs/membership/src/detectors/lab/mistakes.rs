@@ -95,7 +95,7 @@ pub fn cause(world: &World, is_cut_to_blame: bool) -> Option<String> {
         Some(t!("{target} is only paused, but its silence looks like a crash.", target))
     } else if let Some((observer, target)) = pairs(world).find(is_cut).filter(|_| is_cut_to_blame).map(titles)
     {
-        Some(t!("{observer} can't hear {target}, and silence looks like a crash.", target, observer))
+        Some(t!("{observer} can't hear {target}. Silence looks like a crash.", target, observer))
     } else if let Some(target) = false_suspect(world).filter(|_| !withdraws_suspicions) {
         Some(t!("{target} is running, but a suspicion is never withdrawn.", target = world.title(target)))
     } else if is_swim {

@@ -208,7 +208,7 @@ fn chain_fault(world: &World) -> Option<String> {
 fn lease_fault(world: &World) -> Option<String> {
     let tail = *lasting_members(world).last()?;
     (needs_lease(world) && is_responsive(world, tail) && !has_master(world, tail))
-        .then(|| t!("Without the master, the tail can't renew its read lease.").to_owned())
+        .then(|| t!("The tail needs the master to renew its lease.").to_owned())
 }
 
 fn two_tails(world: &World) -> Option<Description> {

@@ -119,7 +119,7 @@ fn without_sequencer(world: &World, are_reads_stuck: bool) -> String {
         t!("Without the sequencer, even reads have to wait.").to_owned()
     } else if are_reads_stuck {
         // A client sends one request at a time, so even its local reads stop.
-        t!("Without the sequencer, writes wait, and reads queue up behind them.").to_owned()
+        t!("Without the sequencer, writes wait and hold up reads.").to_owned()
     } else {
         t!("Without the sequencer, new writes have to wait.").to_owned()
     }

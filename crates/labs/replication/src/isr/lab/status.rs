@@ -164,7 +164,7 @@ fn obstacle(world: &World) -> Option<String> {
     Some(match election_obstacle(world) {
         Some(obstacle) => obstacle,
         None if current.is_deposed(world) => {
-            t!("The controller has deposed {leader}, which can't commit any more records.", leader)
+            t!("The controller has deposed {leader}, so it can't commit.", leader)
         }
         None => own_obstacle,
     })

@@ -205,7 +205,7 @@ fn obstacle(world: &World, observation: &Observation, node: NodeId) -> Option<St
         lost_replies(world, [node], [world.config.storage()])
             .or_else(|| Some(t!("{worker} can't reach the storage.", worker)))
     } else if lacks_stonith(world, node) && !observation.is_network_to_blame() {
-        Some(t!("{worker} can't lead: STONITH needs the power switch, which is unavailable.", worker))
+        Some(t!("{worker} can't lead. STONITH needs the power switch, which is unavailable.", worker))
     } else {
         None
     }

@@ -53,7 +53,7 @@ fn a_waiting_write_is_named_as_the_reason_why_local_reads_stop() {
         apply(world, &run_command(client, "write", &[("key", "x"), ("value", "9")]));
     }
     let status = world.status().unwrap();
-    assert!(status.text().contains("reads queue up behind them."), "{status:?}");
+    assert!(status.text().contains("writes wait and hold up reads."), "{status:?}");
 }
 
 #[test]

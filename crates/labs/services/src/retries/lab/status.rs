@@ -126,7 +126,7 @@ fn storm(world: &World, observation: &Observation) -> Option<Description> {
         return None;
     }
     let headline = if load(world, false) < CAPACITY { t!("Retry storm.") } else { t!("Overloaded.") };
-    let why = t!("With retries, the load rises above the capacity, and the goodput collapses.");
+    let why = t!("With retries, the load rises above the capacity. The goodput collapses.");
     let evidence = t!("Callers time out while their calls are still waiting in the queue.").to_owned();
     Some(Description { evidence, ..Description::new(headline, why) })
 }

@@ -107,7 +107,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
             Description::new(t!("Stabilizing."), why)
         }
         ServiceState::Partial if count > 1 => {
-            let why = t!("Each of the partition's {count} sides ends up claiming every key.", count);
+            let why = t!("Each of the {count} sides ends up claiming every key.", count);
             Description::new(t!("Lookups can go wrong."), why)
         }
         ServiceState::Partial if observation.is_network_to_blame() => Description {

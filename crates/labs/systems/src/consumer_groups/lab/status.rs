@@ -150,7 +150,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         ),
         (Partial, _) if !world.is_up(COORDINATOR) => Description::new(
             t!("Consumers read on, but can't commit."),
-            t!("In Kafka, another broker would become the coordinator."),
+            t!("In Kafka, a broker would take over."),
         ),
         (Partial, _) if has_stray_consumer(world) => Description::new(
             t!("Records will be processed twice."),

@@ -150,9 +150,10 @@ fn describe(world: &World, observation: &Observation) -> Description {
             headline,
             t!("The StatefulSet can't replace {pod}, which might still be running.", pod),
         ),
-        (Partial, ..) if !is_managed => {
-            Description::new(headline, t!("Without the control plane, the service keeps its old endpoints."))
-        }
+        (Partial, ..) if !is_managed => Description::new(
+            headline,
+            t!("The control plane is missing. The service keeps its old endpoints."),
+        ),
         (Partial, ..) => Description::new(headline, ""),
         (Recovering, ..) => {
             Description::new(t!("Recovering."), t!("The control plane will restore the wanted pods."))

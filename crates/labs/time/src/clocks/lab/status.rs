@@ -73,7 +73,7 @@ fn describe(world: &World, observation: &Observation) -> Description {
         }
         Working => connected(world),
         Blocked if running(world).len() > 1 && world.network.config.loss == 0 => {
-            let reason = t!("No messages get through, so the processes' new events are concurrent.");
+            let reason = t!("No messages get through. The processes' new events are concurrent.");
             Description::new(t!("Disconnected."), reason)
         }
         Blocked if let [last] = running(world)[..] => {

@@ -186,6 +186,6 @@ fn guarantee(config: &Config) -> &'static str {
             t!("Cursor stability prevents lost updates only on the row under the cursor.")
         }
         Level::RepeatableRead => t!("Repeatable read keeps rows locked, but allows phantoms."),
-        Level::Serializable => t!("Locks keep transactions serializable, and the log makes commits durable."),
+        Level::Serializable => t!("Locks keep transactions serializable. The log makes commits durable."),
     }
 }

@@ -242,7 +242,7 @@ fn available(world: &World) -> Description {
     let margin = crashes.map(|crashes| Margin { crashes, among });
     if let Some(abort) = latest_abort(world).filter(|_| refusing(world).next().is_none()) {
         let outlook = worded(world, t!("New transfers can commit."), t!("New transactions can commit."));
-        return Description::new(abort, outlook);
+        return Description::new(outlook, abort);
     }
     let reason = match refusing(world).count() as u64 {
         0 => risk,
@@ -279,8 +279,8 @@ fn in_doubt(world: &World, fate: &Fate, is_blocked: bool) -> Description {
     } else if fate.stuck.iter().all(is_locked) {
         tn!(
             fate.stuck.len() as u64,
-            "{banks} voted Yes and can't decide alone, so it stays locked.",
-            "{banks} voted Yes and can't decide alone, so they stay locked.",
+            "{banks} voted Yes and can't decide alone. It stays locked.",
+            "{banks} voted Yes and can't decide alone. They stay locked.",
             banks
         )
     } else {

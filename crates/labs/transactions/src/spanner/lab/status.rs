@@ -189,8 +189,7 @@ fn held_up(world: &World, shard: NodeId) -> Description {
 }
 
 fn slowing_down(world: &World) -> Description {
-    let why =
-        t!("Without the time master, commit wait ({wait} ms) keeps growing.", wait = commit_wait_ms(world));
+    let why = t!("With no time master, commit wait ({wait} ms) grows.", wait = commit_wait_ms(world));
     Description {
         evidence: t!("Between polls, ε grows by {drift} µs per second.", drift = world.config.drift_bound),
         ..Description::new(t!("Available, but slowing down."), why)

@@ -122,7 +122,7 @@ fn ongoing_transfers_never_run_an_account_dry() {
 #[test]
 fn a_coordinator_crash_blocks_the_banks_only_if_they_are_in_doubt() {
     for (time, words) in
-        [(MID_VOTE, "they stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
+        [(MID_VOTE, "They stay locked. Restart Coordinator."), (514 * MS, "No new transfer can start.")]
     {
         let world = &mut *busy(time);
         apply(world, &kill(COORDINATOR));
@@ -148,7 +148,7 @@ fn a_bank_that_was_cut_off_in_doubt_recovers_after_the_heal() {
     let world = &mut *busy(MID_VOTE);
     apply(world, &cut(&[&[COORDINATOR, BANK_A], &[BANK_B]]));
     work_for(world, 700 * MS);
-    assert_status(world, Blocked, "it stays locked. Heal the network.");
+    assert_status(world, Blocked, "It stays locked. Heal the network.");
     apply(world, &heal());
     assert_status(world, Recovering, "Bank B voted Yes");
     work_for(world, 700 * MS);
