@@ -95,9 +95,15 @@ macro_rules! common_tests {
         tests_from! { status, $id:
             shipping under_random_faults_the_status_is_short_and_names_only_faults_that_matter,
             slow the_status_falls_back_to_recovering_only_if_something_is_wrong,
+            slow after_a_repair_the_status_stays_green_once_it_is,
+            slow a_slow_system_that_serves_requests_is_not_called_blocked_or_recovering,
             quick a_one_way_cut_is_told_the_right_way_round,
             quick after_a_crash_the_margin_counts_further_crashes,
             quick dead_users_do_not_hide_dead_servers,
+        }
+        tests_from! { status_line, $id:
+            shipping beside_a_failed_request_a_green_status_looks_ahead,
+            shipping the_status_names_no_hidden_node,
         }
         tests_from! { start, $id:
             quick the_texts_are_short if start,

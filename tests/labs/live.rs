@@ -1,6 +1,7 @@
 //! Checks that a lab answers people who leave its script.
 
 use crate::frames;
+use crate::status_line::LOOKING_AHEAD;
 use netsplit_engine::controls::Question;
 use netsplit_engine::controls::splits::suggested_splits;
 use netsplit_engine::lab::Lab;
@@ -92,7 +93,9 @@ fn faults(player: &Player) -> Vec<Input> {
 }
 
 pub fn during_playback_the_status_is_that_of_the_frame(lab: &'static Lab) {
-    let words = |status: &Status| (status.headline.clone(), status.sides.clone());
+    let words = |status: &Status| {
+        (status.headline.trim_start_matches(LOOKING_AHEAD).to_owned(), status.sides.clone())
+    };
     let mut frames_behind = 0;
     for fault in faults(&after_opening(lab)).into_iter().step_by(3) {
         let mut player = after_opening(lab);

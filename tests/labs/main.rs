@@ -47,6 +47,7 @@ mod stage_clocks;
 mod stage_messages;
 mod start;
 mod status;
+mod status_line;
 mod subject;
 mod swarms;
 mod text;

@@ -1,15 +1,18 @@
 //! Checks that the status is one short sentence, whatever is crashed or cut off. With `--nocapture`, this prints each
 //! status with its frequency and its length. `NETSPLIT_CASES` sets the number of runs.
 
+use netsplit_draw::status_line::{fits, phone_room, split_detail};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::scenario::given_names::parse_input;
 use netsplit_engine::scenario::silence::workload_setting;
+use netsplit_engine::status::retell::looking_ahead;
 use netsplit_engine::status::{
     VIOLATION_WORDS_MAX, service_status_from, service_status_without_remedy, status_of,
 };
 use netsplit_kit::script::cut;
 use netsplit_sim::{
     Condition, Health, Input, MS, Micros, NodeFrame, NodeId, NodeSet, Outlook, ServiceState, Sim, Status,
+    Unit,
 };
 use netsplit_test_kit::inspect::has_succeeded;
 use netsplit_test_kit::live::{a_while, after_opening};
@@ -31,6 +34,7 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
     let mut counts = BTreeMap::<_, u64>::new();
     let mut wrong = BTreeSet::new();
     let mut long = 0;
+    let mut without_cause = Vec::new();
     for _ in 0..cases {
         let mut world = opening.world().fork();
         for _ in 0..=dice.below(3) {
@@ -50,6 +54,12 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
         if words > WORDS_LIMIT {
             wrong.insert(format!("{words} words: {text}"));
         }
+        let room = phone_room(&status.remedy, !world.broken_assumptions().is_empty());
+        let longest = if status.state.is_green() { looking_ahead(&status) } else { status.clone() };
+        if !fits(&longest.headline, split_detail(&longest, room).0, room) {
+            wrong.insert(format!("too long for a phone: {}", longest.text()));
+        }
+        without_cause.extend(loses_its_cause(&status, room).then(|| text.clone()));
         if !status.instruction.is_empty() && text.contains(&status.instruction) {
             wrong.insert(format!("repeats its button: {text}"));
         }
@@ -63,16 +73,29 @@ pub fn under_random_faults_the_status_is_short_and_names_only_faults_that_matter
     }
     assert!(wrong.is_empty(), "{wrong:#?}");
     assert!(20 * long <= cases, "{long} of {cases} statuses have more than {} words", Status::WORDS_MAX);
+    assert!(
+        20 * without_cause.len() as u64 <= cases,
+        "a phone has no room for the cause: {without_cause:#?}"
+    );
+}
+
+/// Whether a phone shows only the headline of an outage. The stage shows the sides of a partition anyway.
+fn loses_its_cause(status: &Status, room: f64) -> bool {
+    let (shown, rest) = split_detail(status, room);
+    status.state.is_outage()
+        && shown.is_empty()
+        && !rest.is_empty()
+        && !rest.starts_with("A partition separates")
 }
 
 /// Returns a running node for each role, such as a leader, a follower and a client.
-fn one_of_each_role(world: &dyn Sim) -> Vec<NodeId> {
+pub fn one_of_each_role(world: &dyn Sim) -> Vec<NodeId> {
     let mut seen = BTreeSet::new();
     let nodes = world.frame().nodes.into_iter().filter(|node| node.health == Health::Up);
     nodes.filter(|node| seen.insert((node.kind, node.glyph.role.id()))).map(|node| node.id).take(4).collect()
 }
 
-fn all_but(world: &dyn Sim, node: NodeId) -> Vec<NodeId> {
+pub fn all_but(world: &dyn Sim, node: NodeId) -> Vec<NodeId> {
     (0..world.node_names().len()).map(NodeId::from).filter(|other| *other != node).collect()
 }
 
@@ -133,6 +156,95 @@ pub fn the_status_falls_back_to_recovering_only_if_something_is_wrong(lab: &'sta
             }
         }
     }
+}
+
+/// Returns the states that the status takes back after a repair, while no request is waiting.
+fn relapses_after_repairs(lab: &'static Lab) -> Vec<String> {
+    const LOOKS: u64 = 30;
+    let opening = after_opening(lab);
+    let time = a_while(&opening);
+    let mut dice = Dice(1);
+    let mut relapses = Vec::new();
+    for fault in single_faults(opening.world()).into_iter().step_by(2) {
+        let mut world = opening.world().fork();
+        apply(&mut *world, &fault);
+        work_for(&mut *world, time / 4 + dice.below(time));
+        apply(
+            &mut *world,
+            &if let Input::Crash(node) = fault { Input::Restart(node) } else { Input::HealAll },
+        );
+        let mut was_green = false;
+        for number in 0..LOOKS {
+            let status = service_status_without_remedy(&*world);
+            let is_waiting = world.client_operations().iter().rev().take(2).any(|it| it.ended.is_none());
+            let has_cause = is_waiting && status.state == ServiceState::Recovering;
+            if was_green && !status.state.is_green() && !has_cause {
+                relapses.push(format!("{fault:?}, at {}: {}", world.when(), status.text()));
+            }
+            was_green = status.state.is_green();
+            // Most happens soon after the repair.
+            work_for(&mut *world, time * (number + 1) / (10 * LOOKS));
+        }
+    }
+    relapses
+}
+
+pub fn after_a_repair_the_status_stays_green_once_it_is(lab: &'static Lab) {
+    // Here it depends on chance, or on work that is yet to come, whether a repair holds anything up.
+    let is_exception = ["caches", "flp"].contains(&lab.about.id);
+    let relapses = relapses_after_repairs(lab);
+    assert_eq!(!relapses.is_empty(), is_exception, "{relapses:#?}");
+}
+
+#[test]
+fn a_healed_consumer_is_recovering_until_its_rebalance_is_over() {
+    let groups = lab("consumer-groups");
+    let mut world = after_opening(groups).world().fork();
+    let consumer = world.splits()[0].side.iter().next().expect("the split isolates a consumer");
+    let isolation = cut(&[&[consumer], &all_but(&*world, consumer)]);
+    apply(&mut *world, &isolation);
+    work_for(&mut *world, 3_000 * MS);
+    apply(&mut *world, &Input::HealAll);
+    let mut states = Vec::new();
+    for _ in 0..40 {
+        states.push(status_of(&*world).state);
+        work_for(&mut *world, 20 * MS);
+    }
+    states.dedup();
+    assert_eq!(states, [ServiceState::Recovering, ServiceState::Working]);
+}
+
+/// Makes each time and each rate of the lab many times as large, without any fault.
+pub fn a_slow_system_that_serves_requests_is_not_called_blocked_or_recovering(lab: &'static Lab) {
+    let time = a_while(&after_opening(lab)).min(5_000 * MS);
+    for param in lab.params().filter(|param| matches!(param.unit, Unit::Ms | Unit::PerSecond)) {
+        for factor in effort(&[30][..], &[5, 30]) {
+            let value = (param.default * factor).min(param.max);
+            let Ok(mut world) = lab.build(&[(param.key.to_owned(), value)].into_iter().collect(), 1) else {
+                continue;
+            };
+            work_for(&mut *world, time);
+            let first = service_status_without_remedy(&*world);
+            let earlier = world.client_operations().len();
+            work_for(&mut *world, 2 * time);
+            let later = service_status_without_remedy(&*world);
+            let serves = world.client_operations().iter_from(earlier).any(has_succeeded);
+            let is_misjudged = matches!(first.state, ServiceState::Blocked | ServiceState::Recovering);
+            assert!(
+                !(serves && is_misjudged && later.state == first.state),
+                "{}={value}: {first:?}",
+                param.key
+            );
+        }
+    }
+}
+
+#[test]
+fn a_service_that_is_only_slow_is_said_to_fall_behind() {
+    let world = &mut *runs::world(lab("chain"), &[("query_time", 1_000_000)], 1);
+    work_for(world, 5_000 * MS);
+    let status = status_of(world);
+    assert_eq!((status.state, &*status.headline), (ServiceState::Partial, "Falling behind."));
 }
 
 pub fn a_one_way_cut_is_told_the_right_way_round(lab: &'static Lab) {

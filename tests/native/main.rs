@@ -38,6 +38,7 @@ mod search;
 mod session_guarantees;
 mod side_by_side;
 mod starting_state;
+mod status_cases;
 mod stored;
 mod style_sheets;
 mod survival;
