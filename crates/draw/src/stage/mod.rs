@@ -24,6 +24,7 @@ mod figures;
 pub mod layout;
 pub mod messages;
 pub mod primitives;
+mod regions;
 pub mod route;
 pub mod sites;
 pub mod static_figure;

@@ -9,6 +9,7 @@ use super::tooltip::{Scene, tooltip_view};
 use crate::page::widgets::lazy_view::load_error_view;
 use crate::platform;
 use netsplit_catalogue::lazy::{Lazy, LoadError, LoadFuture, lazy};
+use netsplit_draw::stage::card::fitted_layout;
 use netsplit_draw::stage::cuts::hand_drawn::DrawnCut;
 use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{
@@ -45,7 +46,7 @@ pub struct Input {
     pub action_bar: fn(&StageProps, &Drawing, &Stage, Callback<Rect>) -> Html,
     pub tooltip: fn(Scene) -> Html,
     pub reactions: Reactions,
-    pub gesture: fn(&PointerHandlers, &Layout) -> Shapes,
+    pub gesture: fn(&PointerHandlers, &Layout, &Picture) -> Shapes,
     pub shading: fn(Option<&DrawnCut>, Rect) -> Html,
     pub stroke: DrawStroke,
 }
@@ -64,9 +65,11 @@ static INPUT: Lazy<Input> = lazy!(
 );
 
 /// Draws the link that a click would cut, and the line of a message that is being dragged.
-fn gesture_shapes(hands: &PointerHandlers, layout: &Layout) -> Shapes {
+fn gesture_shapes(hands: &PointerHandlers, layout: &Layout, picture: &Picture) -> Shapes {
     let mut out = Shapes::default();
-    if let Some(route) = hands.aimed.and_then(|(a, b)| Route::between(layout, a.into(), b.into())) {
+    let route =
+        |(a, b): (NodeId, NodeId)| Route::between(&fitted_layout(layout, picture), a.into(), b.into());
+    if let Some(route) = hands.aimed.and_then(route) {
         out.path(route.path(), ("aimed", ""));
     }
     if let Some(MessageDrag { from, start, at, to }) = hands.sending {

@@ -4,6 +4,7 @@
 use super::props::StageProps;
 use crate::platform;
 use gloo_events::{EventListener, EventListenerOptions};
+use netsplit_draw::stage::card::fitted_layout;
 use netsplit_draw::stage::cuts::between_lanes::divide;
 use netsplit_draw::stage::cuts::hand_drawn::{DrawnCut, Stroke};
 use netsplit_draw::stage::drawing::Drawing;
@@ -15,7 +16,7 @@ use netsplit_draw::stage::primitives::geometry::{Point, Rect};
 use netsplit_engine::controls::{Msg, Permissions, PlayerHandle, Selection, Tool};
 use netsplit_engine::player::network_links::{command_for_drag, toggle_link_inputs};
 use netsplit_engine::player::queries;
-use netsplit_sim::{Frame, Health, Input, NodeId, SWARM_THRESHOLD};
+use netsplit_sim::{Frame, Health, Input, NodeId, Picture, SWARM_THRESHOLD};
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 use web_sys::wasm_bindgen::JsCast;
@@ -33,6 +34,7 @@ pub struct PointerContext {
     pub svg: NodeRef,
     /// The positions of all nodes on the stage.
     pub layout: Rc<Layout>,
+    pub picture: Rc<Picture>,
     pub flights: ClickableFlights,
     /// The nodes and cuts.
     pub frame: Rc<Frame>,
@@ -151,12 +153,14 @@ impl PointerContext {
         props: &StageProps,
         svg: &NodeRef,
         layout: &Rc<Layout>,
+        picture: &Rc<Picture>,
         flights: &ClickableFlights,
         reactions: Option<Reactions>,
     ) -> Self {
         PointerContext {
             svg: svg.clone(),
             layout: layout.clone(),
+            picture: picture.clone(),
             flights: flights.clone(),
             frame: props.player.get().frame(),
             tool: props.tool,
@@ -329,7 +333,8 @@ impl PointerContext {
 
     fn aim(&self, at: Point, reach: f64) -> Option<(NodeId, NodeId)> {
         let is_aiming = self.tool == Tool::Links && self.node_at(at, 0.0).is_none();
-        if is_aiming { nearest_link(&self.layout, self.frame.nodes.len(), at, reach) } else { None }
+        let layout = is_aiming.then(|| fitted_layout(&self.layout, &self.picture))?;
+        nearest_link(&layout, self.frame.nodes.len(), at, reach)
     }
 
     /// Sends a dragged card back to where it was picked up if it would cover another card.
@@ -338,7 +343,7 @@ impl PointerContext {
         let Some(dragged) = self.layout.spots.get(node) else { return };
         let mut others =
             self.layout.spots.iter().enumerate().filter(|(nth, spot)| *nth != node && spot.is_shown);
-        if others.any(|(_, other)| other.port.overlaps(&dragged.port)) {
+        if others.any(|(_, other)| other.body.overlaps(&dragged.body)) {
             *offsets.get_or_insert_default(node) = gesture.picked_up_at;
         } else if self.records_moves {
             let Point { x, y } = dragged.middle();

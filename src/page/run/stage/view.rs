@@ -146,7 +146,10 @@ pub fn SvgStage(props: &StageProps) -> Html {
     let layout = use_layout(&picture, props, &offsets);
     let cuts = use_cuts(props, &picture, &layout, partitions);
     let reactions = input.map(|it| it.reactions);
-    let hands = use_pointer_handlers(PointerContext::new(props, &svg, &layout, &flights, reactions), offsets);
+    let hands = use_pointer_handlers(
+        PointerContext::new(props, &svg, &layout, &picture, &flights, reactions),
+        offsets,
+    );
     let attention = Attention {
         node: if let Some(Selection::Node(node)) = props.selection { Some(node) } else { None },
         message: selected_message(props.selection),
@@ -198,7 +201,7 @@ pub fn SvgStage(props: &StageProps) -> Html {
                     <g class="timeouts">{ shapes_view(&drawing.timeouts) }</g>
                     <g class="close-up" aria-hidden="true">{ for close_up.map(|(drawn, node)| element_view(card(&drawn, frame.nodes[node.index()].health))) }</g>
                     <g class="motes">{ shapes_view(&drawing.messages) }</g>
-                    <g class="sending">{ for input.map(|it| shapes_view(&(it.gesture)(&hands, &layout))) }</g>
+                    <g class="sending">{ for input.map(|it| shapes_view(&(it.gesture)(&hands, &layout, &picture))) }</g>
                     <g>{ for partitions.map(|it| (it.heal_buttons)(&cuts, names, &props.dispatch)) }</g>
                     <g>{ for input.map(|it| (it.stroke)(division, names, layout.bounds(), &layout.spots)) }</g>
                 </g>

@@ -7,6 +7,9 @@ use netsplit_text::t;
 
 /// The width that a person's figure takes.
 pub const SMALL_FIGURE: f64 = 27.0;
+/// The scale of that figure, and how far its middle is from the left.
+pub const SMALL_SCALE: f64 = 0.62;
+pub const SMALL_MIDDLE: f64 = (SMALL_FIGURE - HAIR) / 2.0;
 /// The height of a person's bubble, which has room for two lines of text.
 pub const BUBBLE: f64 = 30.0;
 /// The most that a line without a log is widened, because it would only gain empty space.

@@ -29,9 +29,8 @@ const MANY_TERMS: usize = 4;
 const TERM_SHARE_MAX: f64 = 0.6;
 /// The height that its indices add to a log. They also reach into the padding above it.
 pub const NUMBERS: f64 = 11.0;
-/// The height of a mark's name below the card, and on its edge.
-const PILL: f64 = 20.0;
-const CRAMPED_PILL: f64 = 16.0;
+/// The height of a mark's name.
+const PILL: f64 = 16.0;
 
 /// What the logs of a picture have in common.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -143,7 +142,7 @@ impl LogWindow {
 }
 
 pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
-    let CardContext { grid, name, is_cramped, .. } = cx;
+    let CardContext { grid, name, .. } = cx;
     let above = if log.is_numbered { NUMBERS } else { 0.0 };
     let rect = Rect { height: rect.height - above, ..rect.moved(Point::new(0.0, above)) };
     let window = grid.window(log, rect, out.detail == Detail::Line);
@@ -170,7 +169,7 @@ pub fn draw(out: &mut CardDrawing, log: &Log, rect: Rect, cx: CardContext) {
         out.contents.group(vec![("data-indices", name.to_owned())], indices(&window, grid.last.max(1)));
     }
     for one in &log.marks {
-        mark(out, one, &window, is_cramped);
+        mark(out, one, &window);
     }
     out.log = Some(window);
 }
@@ -209,26 +208,36 @@ pub fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, Str
     vec![("data-cell", name.to_owned()), ("data-index", index.to_string()), ("data-committed", committed)]
 }
 
-/// Draws a line between two cells, with its name on a pill below the card.
-fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow, is_cramped: bool) {
+/// Returns how far the name of a mark reaches below its card. It lies on the edge, unless it would cover a clock there.
+pub fn overhang(has_clock: bool) -> f64 {
+    if has_clock { PILL } else { PILL / 2.0 }
+}
+
+/// Draws a line between two cells, with its name on a pill at the card's lower edge if its room goes that far.
+fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
     let Some(before) = (mark.after + 1).checked_sub(window.first).filter(|nth| *nth <= window.slots) else {
         return;
     };
     let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
     let top = window.rect.at.y - GAP;
     let bottom = window.rect.bottom() + GAP;
-    let would_cover_clock = is_cramped && out.clock.height > 0.0 && out.detail != Detail::Line;
-    if mark.label.is_empty() || would_cover_clock {
+    let pill_bottom = out.body.height + overhang(out.clock.height > 0.0);
+    if mark.label.is_empty() || out.body.at.y + pill_bottom > out.room.bottom() + 0.5 {
         out.contents.line(Point::new(x, top), Point::new(x, bottom), (Kind::LogMark, ""));
         return;
     }
-    let width = Font::SmallBold.width(&mark.label) + 2.0 * PADDING;
-    let height = if is_cramped { CRAMPED_PILL } else { PILL };
-    let y = out.body.height + if is_cramped { -height / 2.0 } else { GAP };
+    let width = (Font::SmallBold.width(&mark.label) + 2.0 * PADDING).min(out.body.width);
     // The pill points backwards if it can, because new cells travel just ahead of the line.
-    let pill = Rect::new((x + 1.0 - width).max(0.0), y, width, height);
+    let pill = Rect::new((x + 1.0 - width).max(0.0), pill_bottom - PILL, width, PILL);
     out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), (Kind::LogMark, ""));
-    out.contents.rect(pill, height / 2.0, (Kind::LogMarkLabel, "tone-good"));
-    out.contents.text(&mark.label, pill.middle(), Align::Middle, Font::SmallBold, ("reversed", ""));
+    out.contents.rect(pill, PILL / 2.0, (Kind::LogMarkLabel, "tone-good"));
+    out.contents.text_within(
+        &mark.label,
+        width - PADDING,
+        pill.middle(),
+        Align::Middle,
+        Font::SmallBold,
+        ("reversed", ""),
+    );
     out.attachments.push(pill.moved(out.body.at));
 }

@@ -7,6 +7,7 @@ mod clock_face;
 pub mod clock_room;
 mod disc;
 mod document;
+mod footprint;
 mod line;
 mod line_size;
 mod log;
@@ -21,6 +22,7 @@ mod tally;
 mod timeout;
 
 pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
+pub use footprint::with_footprints;
 pub use log::{LogGrid, LogWindow};
 pub use meters::clock_error;
 pub use parts::{duration, note, note_text};
@@ -28,7 +30,7 @@ pub use size::{CardSize, fitted, fitted_layout};
 pub use tally::Tally;
 pub use timeout::TimeoutRing;
 
-use super::layout::{Detail, Layout, Spot};
+use super::layout::{Detail, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
 use super::primitives::kind::{Kind, Sign};
@@ -76,12 +78,8 @@ pub struct CardContext<'a> {
     /// The time shown, in µs.
     pub time: f64,
     pub grid: &'a LogGrid,
-    /// Whether the names of a log's marks lie on the card's edge, for lack of room below it.
-    pub is_cramped: bool,
     /// The card's measurements among the others of its picture, which make the names in lines equally wide.
     pub size: Option<&'a CardSize>,
-    /// The layout into whose free room a long speech bubble can grow, and the areas that other cards have added to it.
-    pub surroundings: Option<(&'a Layout, &'a [Rect])>,
 }
 
 impl CardContext<'_> {
@@ -105,6 +103,8 @@ impl CardContext<'_> {
 pub struct CardDrawing {
     /// Where the card is on the stage.
     pub body: Rect,
+    /// The area on the stage that no part of the card leaves.
+    pub room: Rect,
     pub detail: Detail,
     /// The radius of the body's corners.
     pub corner: f64,
@@ -136,7 +136,8 @@ pub struct CardDrawing {
 impl CardDrawing {
     pub fn new(card: &Card, spot: &Spot, detail: Detail, cx: CardContext) -> Self {
         let tone = card_tone(cx.fault.map(|_| Tone::Byzantine).or(card.tone), cx.health);
-        let mut out = CardDrawing { body: spot.body, detail, corner: CORNER, tone, ..Self::default() };
+        let mut out =
+            CardDrawing { body: spot.body, room: spot.room, detail, corner: CORNER, tone, ..Self::default() };
         let room = spot.room.moved(spot.body.at * -1.0);
         match card.form {
             CardForm::Disc => disc::draw(&mut out, card, detail, cx),

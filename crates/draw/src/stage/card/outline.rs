@@ -21,14 +21,12 @@ const LINE_WIDTH: f64 = 62.0;
 const LETTER_WIDTH: f64 = 17.0;
 const LETTER_HEIGHT: f64 = 19.0;
 const LETTERS_MAX: usize = 4;
-/// Lines end at a rectangle. One that is this much smaller than the disc is close to its edge in every direction.
-const PORT_INSET: f64 = 6.0;
 /// The share of a turn that a ring leaves free on each side of a badge.
 const BADGE_OPENING: f64 = 0.05;
 
 pub fn spot(middle: Point) -> Spot {
     let body = Rect::around(middle, DIAMETER, DIAMETER);
-    Spot { room: body.inflated(GAP + HAIR), body, port: body.inflated(-PORT_INSET), is_shown: true }
+    Spot { room: body.inflated(GAP + HAIR), body, core: Rect::around(middle, 0.0, 0.0), is_shown: true }
 }
 
 pub fn draw(out: &mut CardDrawing, card: &Card, cx: CardContext) {

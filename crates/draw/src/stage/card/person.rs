@@ -1,7 +1,7 @@
 //! Clients, drawn as people with a speech bubble.
 
-use super::line_size::{SMALL_FIGURE, name_font};
-use super::size::{BUBBLE, PERSON_HEIGHT, is_low_person, shown_parts};
+use super::line_size::{SMALL_FIGURE, SMALL_MIDDLE, SMALL_SCALE, name_font};
+use super::size::{BUBBLE, FIGURE_MIDDLE, PERSON_HEIGHT, is_low_person, shown_parts};
 use super::{CardContext, CardDrawing, ICON_SCALE, bubble, clock_room};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -11,10 +11,6 @@ use crate::stage::primitives::shape::{Align, hue};
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{Bubble, Card, CardForm, Health};
 
-/// The scale of the figure in a line.
-const SMALL_SCALE: f64 = 0.62;
-/// The distance from the top of the body to the middle of the figure.
-const FIGURE_MIDDLE: f64 = 18.5;
 /// Where the right one of the two others in a crowd stands, and their scale.
 const COMPANION: Point = Point::new(14.0, -3.0);
 const COMPANION_SCALE: f64 = 0.82;
@@ -38,7 +34,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
     out.parts(card, shown_parts(card, detail), below, detail, cx);
     out.footer(card, room, detail, cx);
     if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header && !is_low) {
-        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room }, cx);
+        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room });
     }
 }
 
@@ -55,7 +51,7 @@ fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
 
 /// Draws a person for a line, with the bubble in `beside`.
 pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardContext) {
-    let middle = Point::new((SMALL_FIGURE - HAIR) / 2.0, beside.middle().y);
+    let middle = Point::new(SMALL_MIDDLE, beside.middle().y);
     figure(out, card, middle, SMALL_SCALE);
     if cx.health != Health::Up || cx.fault.is_some() {
         out.badge(card, middle, cx);
@@ -68,7 +64,7 @@ pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardCont
         ("halo", ""),
     );
     if let Some(words) = spoken(card, cx).filter(|_| !card.is_silent) {
-        bubble::draw_beside(out, words, beside, cx);
+        bubble::draw_beside(out, words, beside);
     }
 }
 

@@ -6,7 +6,8 @@ use crate::stage::layout::{Detail, Layout, Spot};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, HAIR, TAP_TARGET};
 use crate::stage::primitives::text::{CONDENSED, Font};
-use netsplit_sim::{Card, CardForm, Part, Picture};
+use crate::stage::regions;
+use netsplit_sim::{Card, CardForm, LogMark, Part, Picture};
 use std::borrow::Cow;
 use std::ops::Range;
 
@@ -17,17 +18,16 @@ pub const PADDING_Y: f64 = 6.0;
 pub const PART_GAP: f64 = 3.0;
 /// The height of a person's speech bubble, with its tail.
 pub const BUBBLE: f64 = 45.0;
-/// The height of a bubble with one line.
-const SHORT_BUBBLE: f64 = 30.0;
 /// The size of a person, with the name underneath.
 pub const PERSON_WIDTH: f64 = 56.0;
 pub const PERSON_HEIGHT: f64 = 54.0;
+/// The distance from the top of a person's body to the middle of the figure, and from there to its chest.
+pub const FIGURE_MIDDLE: f64 = 18.5;
+const CHEST: f64 = 9.0;
 /// The widest that a compact card wants to be, so that a person fits beside it on a phone.
 const COMPACT_WIDTH_MAX: f64 = 280.0;
 /// The length of the lane in which requests queue.
 const LANE: f64 = 156.0;
-/// How far from a person lines end. A person has no outline for messages to vanish behind.
-const PERSON_CLEARANCE: f64 = 5.0;
 /// The room that a header needs beside its title, for the icon and the padding.
 const BESIDE_TITLE: f64 = 38.0;
 /// The diameters of a dot and of a speck.
@@ -128,45 +128,56 @@ pub fn shown_parts(card: &Card, detail: Detail) -> Range<usize> {
     start..(start..end).rfind(|nth| !card.parts[*nth].is_blank()).map_or(start, |last| last + 1)
 }
 
-/// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts,
-/// and lines to a person end at the speech bubble or below the parts.
+/// Returns a spot whose outline follows what the card shows at the moment: a box ends above its blank parts.
 pub fn fitted(card: &Card, spot: Spot, detail: Detail, least_height: f64) -> Spot {
-    let shown = shown_parts(card, detail);
-    let is_speaking = card.bubble.as_ref().is_some_and(|bubble| !bubble.text.is_empty());
-    match card.form {
-        form if is_person(form) && is_low_person(spot.body, detail) => {
-            let clock = clock_room::below_person(card.clock_entries, spot.room.width, detail);
-            let height = spot.body.height + clock + parts_height(card, shown, detail);
-            Spot { port: Rect { height, ..if is_speaking { spot.room } else { spot.body } }, ..spot }
-        }
-        form if is_person(form) && detail == Detail::Line => {
-            Spot { port: if is_speaking || !shown.is_empty() { spot.room } else { spot.body }, ..spot }
-        }
-        form if is_person(form) && detail < Detail::Header => {
-            let top = Point::new(0.0, if is_speaking { -SHORT_BUBBLE } else { 0.0 });
-            let clock = clock_room::below_person(card.clock_entries, spot.room.width, detail);
-            let bottom = Point::new(0.0, clock + parts_height(card, shown, detail));
-            let port = spot.port.moved(bottom).union(spot.port.moved(top));
-            Spot { port: port.inflated(PERSON_CLEARANCE), ..spot }
-        }
-        CardForm::Box if detail < Detail::Line && card.queue.is_none() && card.footer.is_none() => {
-            let blank = parts_height(card, shown.end..reserved_parts(card, detail).end, detail);
-            let clock = clock_room::height(card.clock_entries, spot.body.width, detail);
-            let height = if shown.is_empty() { HEADER + clock } else { spot.body.height - blank };
-            let body = Rect { height: height.max(least_height), ..spot.body };
-            Spot { body, port: body, ..spot }
-        }
-        _ => spot,
+    if card.form != CardForm::Box || detail >= Detail::Line || card.queue.is_some() || card.footer.is_some() {
+        return spot;
     }
+    let shown = shown_parts(card, detail);
+    let blank = parts_height(card, shown.end..reserved_parts(card, detail).end, detail);
+    let clock = clock_room::height(card.clock_entries, spot.body.width, detail);
+    let height = if shown.is_empty() { HEADER + clock } else { spot.body.height - blank };
+    let body = Rect { height: height.max(least_height), ..spot.body };
+    // The core moves only if it has to, so that the links stay as they are.
+    let core = Rect { height: spot.core.height.min(body.height - 2.0 * PADDING_Y), ..spot.core };
+    Spot { body, core: core.pushed_into(&body, PADDING_Y), ..spot }
 }
 
-/// Returns a copy of `layout` in which each card's outline follows what the card shows at the moment.
+/// Returns a copy of `layout` that follows what the picture shows at the moment: its cards' outlines and its headings.
 pub fn fitted_layout(layout: &Layout, picture: &Picture) -> Layout {
     let mut layout = layout.clone();
     for (spot, card) in layout.spots.iter_mut().zip(&picture.cards) {
         *spot = fitted(card, *spot, layout.detail, layout.least_height);
     }
+    layout.obstacles = regions::obstacles(&layout, picture);
     layout
+}
+
+/// Returns the core of a box: its middle part or, if it has a queue in front, the line along that queue.
+fn box_core(room: Rect, body: Rect) -> Rect {
+    if room.at.x < body.at.x {
+        let start = room.at.x + GAP;
+        return Rect::new(start, body.middle().y, body.right() - body.height / 2.0 - start, 0.0);
+    }
+    Rect::around(body.middle(), (body.width - body.height).max(body.width / 2.0), body.height / 3.0)
+}
+
+/// Returns the point of a person's figure at which links aim.
+fn chest(body: Rect) -> Point {
+    Point::new(body.middle().x, body.at.y + FIGURE_MIDDLE + CHEST)
+}
+
+fn small_chest(body: Rect) -> Point {
+    Point::new(body.at.x + line_size::SMALL_MIDDLE, body.middle().y + CHEST * line_size::SMALL_SCALE)
+}
+
+fn point(at: Point) -> Rect {
+    Rect::around(at, 0.0, 0.0)
+}
+
+fn has_named_mark(card: &Card) -> bool {
+    let is_named = |mark: &LogMark| !mark.label.is_empty();
+    card.parts.iter().any(|part| matches!(part, Part::Log(log) if log.marks.iter().any(is_named)))
 }
 
 /// Returns the height of a card's footer. Notes and tallies get the same room, so that one can replace the other.
@@ -201,6 +212,8 @@ pub struct CardSize {
     parts: [f64; 4],
     clock_entries: u8,
     has_log: bool,
+    /// Whether the card keeps room below itself for the name of a mark in its log.
+    has_named_mark: bool,
     has_queue: bool,
     is_silent: bool,
     /// The height of the footer in full and compactly.
@@ -215,6 +228,8 @@ impl CardSize {
             for (other, peer) in cards.iter().enumerate() {
                 if (card.form, card.width) == (peer.form, peer.width) {
                     sizes[nth].line_name = sizes[nth].line_name.max(sizes[other].line_name);
+                    // A mark can pass from one log to another.
+                    sizes[nth].has_named_mark |= sizes[nth].has_log && sizes[other].has_named_mark;
                     if card.form == CardForm::Box && card.extra_width > 0 {
                         sizes[nth].least_width = sizes[nth].least_width.max(sizes[other].name_width);
                     }
@@ -229,8 +244,7 @@ impl CardSize {
         let name_width =
             Font::Bold.width(&card.title) + if is_person(card.form) { GAP } else { BESIDE_TITLE };
         let has_log = card.parts[card.subject()].iter().any(|part| matches!(part, Part::Log(_)));
-        // A person's bubble grows into free room instead.
-        let can_grow = matches!(card.form, CardForm::Box | CardForm::Disc);
+        let can_grow = card.form != CardForm::Sheet && !(is_person(card.form) && card.is_silent);
         let extra_width = if can_grow { f64::from(card.extra_width) } else { 0.0 };
         let width = f64::from(card.width) + extra_width;
         CardSize {
@@ -245,6 +259,7 @@ impl CardSize {
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
             clock_entries: card.clock_entries,
             has_log,
+            has_named_mark: has_named_mark(card),
             has_queue: card.queue.is_some(),
             is_silent: card.is_silent,
             footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),
@@ -287,7 +302,7 @@ impl CardSize {
     pub fn spot(&self, middle: Point, detail: Detail, widen: f64) -> Spot {
         let plain = |width, height| {
             let room = Rect::around(middle, width, height);
-            Spot { room, body: room, port: room, is_shown: true }
+            Spot { room, body: room, core: point(middle), is_shown: true }
         };
         let compact = self.width.min(COMPACT_WIDTH_MAX);
         let (width, parts) = match detail {
@@ -314,7 +329,7 @@ impl CardSize {
             let clock = clock_room::below_person(self.clock_entries, self.line_name + width, detail);
             let room = Rect::around(middle, self.line_name + width, TAP_TARGET + clock + parts + footer);
             let body = Rect { width: self.line_name, height: TAP_TARGET, ..room };
-            return Spot { room, body, port: room, is_shown: true };
+            return Spot { room, body, core: point(small_chest(body)), is_shown: true };
         }
         if is_person(self.form) {
             let bubble = if detail < Detail::Header && !self.is_silent { BUBBLE } else { 0.0 };
@@ -325,7 +340,7 @@ impl CardSize {
                 self.name_width,
                 PERSON_HEIGHT,
             );
-            return Spot { room, body, port: body, is_shown: true };
+            return Spot { room, body, core: point(chest(body)), is_shown: true };
         }
         let header = if self.form == CardForm::Box { HEADER } else { 0.0 };
         let height = header + if parts > 0.0 { parts - PART_GAP + 2.0 * PADDING_Y } else { 0.0 };
@@ -334,9 +349,11 @@ impl CardSize {
         let height = height + if parts > 0.0 { (clock - GAP).max(0.0) } else { clock };
         let height = height.max(self.least_height);
         let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
-        let room = Rect::around(middle, lane + width, height + footer);
+        let has_mark = self.has_named_mark && detail < Detail::Line;
+        let mark = if has_mark { log::overhang(clock > 0.0) } else { 0.0 };
+        let room = Rect::around(middle, lane + width, height + mark + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
-        Spot { room, body, port: Rect { height, ..room }, is_shown: true }
+        Spot { room, body, core: box_core(room, body), is_shown: true }
     }
 
     /// Returns the length of the card's queue. On a narrow stage, it gives up more room than the card.
@@ -360,6 +377,8 @@ impl CardSize {
         let lane = libm::round(self.lane(widen) * line_size::LANE_SHARE);
         let room = Rect::around(middle, lane + width, height);
         let width = if is_person(self.form) { self.line_name } else { width };
-        Spot { room, body: Rect::new(room.at.x + lane, room.at.y, width, height), port: room, is_shown: true }
+        let body = Rect::new(room.at.x + lane, room.at.y, width, height);
+        let core = if is_person(self.form) { point(small_chest(body)) } else { box_core(room, body) };
+        Spot { room, body, core, is_shown: true }
     }
 }

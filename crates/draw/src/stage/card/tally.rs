@@ -1,4 +1,4 @@
-//! A tally: one dot for each reply that is needed, followed by the count in words.
+//! A tally: one dot for each reply that is needed or has come, followed by the count in words.
 
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
@@ -13,6 +13,8 @@ const DOTS_MAX: u64 = 7;
 /// The radius of a dot, and the distance from one to the next, in px.
 const RADIUS: f64 = 10.0;
 const STEP: f64 = 21.5;
+/// The least distance between dots that have closed up, in px.
+const STEP_MIN: f64 = 11.0;
 /// The width of the longest name that fits in a dot.
 const NAME_WIDTH: f64 = 17.0;
 /// The scale of a tick or a cross in a dot.
@@ -23,6 +25,8 @@ const BAR: Point = Point::new(32.0, 10.0);
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
     Dots,
+    /// The dots close up into the room of those that were needed, because there is none for the further replies.
+    CloseDots,
     Bar,
     /// There is room only for the words.
     Words,
@@ -42,8 +46,7 @@ impl<'a> Tally<'a> {
     pub fn new(votes: &'a Votes, room: f64) -> Self {
         let [long, short] = labels(votes);
         let fits = |form: Form, words: &str| form.width(votes) + font(votes).width(words) * CONDENSED <= room;
-        let mut forms = [Form::Dots, Form::Bar].into_iter().skip(usize::from(votes.needed > DOTS_MAX));
-        let form = forms.find(|form| fits(*form, &short)).unwrap_or(Form::Words);
+        let form = Form::all(votes).iter().copied().find(|form| fits(*form, &short)).unwrap_or(Form::Words);
         let words = if fits(form, &long) { long } else { short };
         let width = (form.width(votes) + font(votes).width(&words)).min(room);
         Tally { votes, form, words, width }
@@ -52,8 +55,7 @@ impl<'a> Tally<'a> {
     /// Returns the least room in which a tally keeps its best form.
     pub fn least_width(votes: &Votes) -> f64 {
         let [_, short] = labels(votes);
-        let form = if votes.needed > DOTS_MAX { Form::Bar } else { Form::Dots };
-        libm::ceil(form.width(votes) + font(votes).width(&short) * CONDENSED)
+        libm::ceil(Form::all(votes)[0].width(votes) + font(votes).width(&short) * CONDENSED)
     }
 
     /// Draws the tally to the right of `start`. `cards` have the senders' names. Outside a card, the words need a halo.
@@ -61,7 +63,7 @@ impl<'a> Tally<'a> {
         let Tally { votes, form, .. } = *self;
         let mut shapes = Shapes::default();
         match form {
-            Form::Dots => dots(&mut shapes, votes, start, cards),
+            Form::Dots | Form::CloseDots => dots(&mut shapes, votes, start, form.step(votes), cards),
             Form::Bar => bar(&mut shapes, votes, start),
             Form::Words => {}
         }
@@ -79,14 +81,29 @@ impl<'a> Tally<'a> {
 }
 
 impl Form {
+    /// Returns the forms that suit a count, best first.
+    fn all(votes: &Votes) -> &'static [Form] {
+        if dot_count(votes) > DOTS_MAX { &[Form::Bar] } else { &[Form::Dots, Form::CloseDots, Form::Bar] }
+    }
+
+    /// Returns the distance from one dot to the next.
+    fn step(self, votes: &Votes) -> f64 {
+        let closed_up = STEP * votes.needed as f64 / dot_count(votes).max(1) as f64;
+        if self == Form::CloseDots { closed_up.max(STEP_MIN) } else { STEP }
+    }
+
     /// Returns the width in front of the words.
     fn width(self, votes: &Votes) -> f64 {
         match self {
-            Form::Dots => votes.needed as f64 * STEP + HAIR,
+            Form::Dots | Form::CloseDots => dot_count(votes) as f64 * self.step(votes) + HAIR,
             Form::Bar => BAR.x + GAP,
             Form::Words => 0.0,
         }
     }
+}
+
+fn dot_count(votes: &Votes) -> u64 {
+    votes.needed.max(votes.yes)
 }
 
 /// Returns the long label and the short one.
@@ -108,25 +125,27 @@ fn font(votes: &Votes) -> Font {
     if votes.outcome().is_some() { Font::SmallBold } else { Font::Small }
 }
 
-fn dots(out: &mut Shapes, votes: &Votes, start: Point, cards: &[Card]) {
+fn dots(out: &mut Shapes, votes: &Votes, start: Point, step: f64, cards: &[Card]) {
+    let scale = step / STEP;
+    let radius = RADIUS * scale;
     let mut senders = votes.senders.iter().filter_map(|node| cards.get(node.index()));
     // A refusal takes a dot only once that dot can't be filled any more.
     let fillable = votes.voters.saturating_sub(votes.no);
-    for nth in 0..votes.needed {
-        let at = start + Point::new(RADIUS + STEP * nth as f64, 0.0);
+    for nth in 0..dot_count(votes) {
+        let at = start + Point::new(radius + step * nth as f64, 0.0);
         if nth < votes.yes {
-            out.circle(at, RADIUS, ("solid", "tone-good"));
-            if let Some(sender) = senders.next() {
+            out.circle(at, radius, ("solid", "tone-good"));
+            if let Some(sender) = senders.next().filter(|_| step >= STEP) {
                 let name = short_name(&sender.title, cards);
                 out.text(&name, at, Align::Middle, Font::SmallBold, ("reversed", ""));
             } else {
-                out.icon(icons::TICK, at, SIGN_SCALE, ("sign reversed", ""));
+                out.icon(icons::TICK, at, SIGN_SCALE * scale, ("sign reversed", ""));
             }
         } else if nth < fillable {
-            out.circle(at, RADIUS - 0.5, ("hollow", ""));
+            out.circle(at, radius - 0.5, ("hollow", ""));
         } else {
-            out.circle(at, RADIUS, ("solid", "tone-bad"));
-            out.icon(icons::CROSS, at, SIGN_SCALE, ("sign reversed", ""));
+            out.circle(at, radius, ("solid", "tone-bad"));
+            out.icon(icons::CROSS, at, SIGN_SCALE * scale, ("sign reversed", ""));
         }
     }
 }

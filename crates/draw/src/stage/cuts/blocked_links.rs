@@ -6,8 +6,8 @@ use crate::stage::primitives::geometry::{Point, distance_to_segment, length};
 use crate::stage::primitives::kind::{Kind, Stub};
 use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::Shapes;
-use crate::stage::route::Route;
 use crate::stage::route::progress::is_shown;
+use crate::stage::route::{Route, has_clear_way};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{DeliveryStatus, Health, LossReason, MessageId, NodeId, first_index_where};
 
@@ -60,6 +60,13 @@ impl Cuts {
         gutter.is_some_and(|[start, end]| distance_to_segment(route.at(1.0), start, end) < GAP)
     }
 
+    /// Formats a route as SVG path data, with a gap wherever it passes an island's heading.
+    pub fn path(&self, route: &Route) -> String {
+        let interrupted =
+            (!self.headings.is_empty()).then(|| gaps::interrupted(&route.points(), &self.headings));
+        interrupted.flatten().unwrap_or_else(|| route.path())
+    }
+
     /// Returns the links whose messages have lately ended in a gutter. A crowded stage has one for each sender.
     fn recently_blocked(&self, moment: &Moment, layout: &Layout) -> Vec<BlockedLink> {
         let messages = &moment.trace.messages;
@@ -80,13 +87,9 @@ impl Cuts {
                 continue;
             }
             tried.push((from, to));
-            // Beneath another card, a link would seem to be that card's.
-            let is_clear = |it: &BlockedLink| {
-                [it.stub, it.continuation]
-                    .iter()
-                    .all(|half| half.avoids_cards(layout, (from.into(), to.into())))
-            };
-            links.extend(self.blocked_link(layout, from, to).filter(|link| is_flying || is_clear(link)));
+            if has_clear_way(layout, from.into(), to.into()) {
+                links.extend(self.blocked_link(layout, from, to));
+            }
         }
         links
     }

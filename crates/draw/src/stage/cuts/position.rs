@@ -100,7 +100,7 @@ fn blocked_links(cut: &Cut, layout: &Layout) -> Vec<Route> {
 
 /// Returns a short zigzag across a link, where no card hides it.
 fn tick(route: &Route, layout: &Layout) -> Vec<Point> {
-    let is_open = |share: &f64| layout.shown().all(|(_, it)| it.port.distance_to(route.at(*share)) > PADDING);
+    let is_open = |share: &f64| layout.shown().all(|(_, it)| it.body.distance_to(route.at(*share)) > PADDING);
     let share = TICK_PLACES.into_iter().find(is_open).unwrap_or(TICK_PLACES[0]);
     let along = route.direction_at(share);
     TICK.into_iter().map(|(side, way)| route.at(share) + along.turned() * side + along * way).collect()

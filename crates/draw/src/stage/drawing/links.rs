@@ -2,9 +2,9 @@
 
 use crate::stage::content::look::Highlights;
 use crate::stage::cuts::Cuts;
-use crate::stage::layout::{Detail, Layout};
+use crate::stage::layout::Layout;
 use crate::stage::messages::in_flight::{Emphasis, Flight, LinkTraffic};
-use crate::stage::primitives::geometry::Point;
+use crate::stage::primitives::geometry::{Point, distance_to_segment, length};
 use crate::stage::primitives::kind::{Kind, LinkState};
 use crate::stage::primitives::shape::{Shapes, hue};
 use crate::stage::route::Route;
@@ -97,7 +97,7 @@ pub fn draw(
 
     let mut out = Shapes::default();
     for link in &links {
-        let Some(route) = Route::between(layout, link.ends.0, link.ends.1) else { continue };
+        let Some(route) = Route::clear(layout, link.ends.0, link.ends.1) else { continue };
         let a = NodeId(link.ends.0.min(link.ends.1).0);
         let b = NodeId(link.ends.0.max(link.ends.1).0);
         let back = (link.ends.1, link.ends.0);
@@ -114,10 +114,7 @@ pub fn draw(
         let is_dimmed = light.dims_link((a, b));
         let is_open = !is_dimmed && !is_blocked;
         if is_open && link.is_arrow && !is_down(a) && !is_down(b) {
-            let disc = layout.spot(link.ends.1).filter(|_| layout.detail == Detail::Outline);
-            let depth =
-                disc.map_or(0.0, |disc| disc.body.width / 2.0 - disc.middle().distance(route.at(1.0)));
-            bold_arrow(&mut out, &route, depth.max(0.0));
+            bold_arrow(&mut out, &route, cuts);
             continue;
         }
         let state = match () {
@@ -135,7 +132,7 @@ pub fn draw(
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
         let kind = Kind::Link { state, is_busy: link.hue.is_none() && busy.is_some() };
-        out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
+        out.path(cuts.path(&route), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         for (route, has_arrow) in [(route, goes), (route.reversed(), returns)] {
             if has_arrow && is_open && !is_idle {
                 arrowhead(&mut out, &route, is_subject);
@@ -151,29 +148,20 @@ fn arrowhead(out: &mut Shapes, route: &Route, is_subject: bool) {
     out.arrowhead(tip - route.direction_at(1.0), tip, HEAD_LENGTH, HEAD_WING, style);
 }
 
-/// `depth` is how far the route reaches under a disc, which would hide the tip, in px.
-fn bold_arrow(out: &mut Shapes, route: &Route, depth: f64) {
-    let tip = route.at(1.0) - route.direction_at(1.0) * depth;
-    let base = tip - route.direction_at(1.0) * BOLD_HEAD_LENGTH;
+fn bold_arrow(out: &mut Shapes, route: &Route, cuts: &Cuts) {
     // The line ends inside the head, or it would blunt the tip.
-    let line = match *route {
-        Route::Straight(start, _) => Route::Straight(start, base),
-        Route::Curve([start, first, second, _]) => Route::Curve([start, first, second, base]),
-        Route::Corners(_) => *route,
-    };
-    out.path(line.path(), (Kind::Link { state: LinkState::Arrow, is_busy: false }, ""));
-    out.arrowhead(base, tip, BOLD_HEAD_LENGTH, BOLD_HEAD_WING, (Kind::Ornament("link-head"), ""));
+    let line = route.part(0.0, (1.0 - BOLD_HEAD_LENGTH / length(&route.points())).max(0.0));
+    out.path(cuts.path(&line), (Kind::Link { state: LinkState::Arrow, is_busy: false }, ""));
+    let style = (Kind::Ornament("link-head"), "");
+    out.arrowhead(line.at(1.0), route.at(1.0), BOLD_HEAD_LENGTH, BOLD_HEAD_WING, style);
 }
 
 /// Returns the pair of nodes whose route is nearest to `at`, if any is within `radius`.
 pub fn nearest_link(layout: &Layout, nodes: usize, at: Point, radius: f64) -> Option<(NodeId, NodeId)> {
     let pairs = (0..nodes).flat_map(|a| (a + 1..nodes).map(move |b| (NodeId::from(a), NodeId::from(b))));
     let distance = |(a, b): (NodeId, NodeId)| {
-        let route = Route::between(layout, CardId::from(a), CardId::from(b))?;
-        let pieces = Route::shares().zip(Route::shares().skip(1));
-        let distances = pieces.map(|(from, to)| {
-            crate::stage::primitives::geometry::distance_to_segment(at, route.at(from), route.at(to))
-        });
+        let points = Route::between(layout, CardId::from(a), CardId::from(b))?.points();
+        let distances = points.windows(2).map(|piece| distance_to_segment(at, piece[0], piece[1]));
         Some((distances.fold(f64::MAX, f64::min), (a, b)))
     };
     let near = pairs.filter_map(distance).filter(|(distance, _)| *distance <= radius);

@@ -10,7 +10,7 @@ mod waiting;
 
 pub use super::figures::{DrawChart, draw_chart, has_lanes, is_chart};
 
-use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout, with_footprints};
 use super::content::look::Highlights;
 use super::content::picture::shows_clocks;
 use super::cuts::Cuts;
@@ -26,7 +26,7 @@ use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
 use clock_rows::ClockRows;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
+use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, PayloadContent, Picture};
 use waiting::with_waiting_time;
 
 /// What the reader is doing on the stage.
@@ -89,49 +89,20 @@ pub fn cards<'a>(
 ) -> Vec<Option<CardDrawing>> {
     let grid = LogGrid::of(picture, is_about_terms);
     let sizes = if layout.detail == Detail::Line { CardSize::all(&picture.cards) } else { Vec::new() };
-    let card = |nth: usize, card: &netsplit_sim::Card, attachments: &[Rect]| {
+    let card = |(nth, card)| {
         let cx = CardContext {
-            surroundings: Some((layout, attachments)),
             earlier: earlier(nth),
             size: sizes.get(nth),
             ..context(nth, picture, frame, names, &grid, time)
         };
-        let spot = layout.spot(CardId(nth as u16))?;
-        let is_covered = |pill: &Rect| {
-            pill.bottom() > layout.size.1
-                || layout.shown().any(|(id, other)| id.index() != nth && other.body.overlaps(pill))
-        };
-        let draw = |card: &_, is_cramped| {
-            CardDrawing::new(card, spot, layout.detail, CardContext { is_cramped, ..cx })
-        };
-        let fits = |drawn: &CardDrawing| drawn.log.is_none() || !drawn.attachments.iter().any(is_covered);
-        let named = [false, true].into_iter().map(|is_cramped| draw(card, is_cramped)).find(fits);
-        named.or_else(|| Some(draw(&without_mark_labels(card), false)))
+        Some(CardDrawing::new(card, layout.spot(CardId(nth as u16))?, layout.detail, cx))
     };
-    let mut all = Vec::new();
-    let mut attachments = Vec::new();
-    for (nth, one) in picture.cards.iter().enumerate() {
-        let drawn: Option<CardDrawing> = card(nth, one, &attachments);
-        attachments.extend(drawn.iter().flat_map(|drawn| drawn.attachments.iter().copied()));
-        all.push(drawn);
-    }
-    all
+    picture.cards.iter().enumerate().map(card).collect()
 }
 
 /// Returns whether an example is about the terms in its logs, because it has given a state but no values.
 fn is_about_terms(moment: &Moment) -> bool {
     moment.world.is_state_given() && moment.world.given_writes().is_empty()
-}
-
-/// Returns a card whose log has unnamed marks, for when there is no room for names below it.
-fn without_mark_labels(card: &netsplit_sim::Card) -> netsplit_sim::Card {
-    let mut card = card.clone();
-    for part in &mut card.parts {
-        if let Part::Log(log) = part {
-            log.marks.iter_mut().for_each(|mark| mark.label.clear());
-        }
-    }
-    card
 }
 
 fn context<'a>(
@@ -154,9 +125,7 @@ fn context<'a>(
         earlier: None,
         time,
         grid,
-        is_cramped: false,
         size: None,
-        surroundings: None,
     }
 }
 
@@ -323,7 +292,8 @@ impl Stage<'_> {
         let buttons =
             self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        draw_around_cards(self, &mut out, painters);
+        let layout = &with_footprints(layout, &out.cards);
+        draw_around_cards(&Stage { layout, ..*self }, &mut out, painters);
         subject::mark_card(self, earlier.as_deref(), &mut out.cards);
         out
     }
@@ -337,10 +307,6 @@ impl Stage<'_> {
                 picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), moment))
             {
                 let cx = context(nth, picture, frame, moment.world.short_titles(), &grid, moment.time_us);
-                cards[nth] = None;
-                let attachments: Vec<Rect> =
-                    cards.iter().flatten().flat_map(|it| it.attachments.iter().copied()).collect();
-                let cx = CardContext { surroundings: Some((layout, &attachments)), ..cx };
                 cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
             }
         }

@@ -284,7 +284,7 @@ fn arrow_of<'a>(all: &'a [LabelledArrow], mark: &Mark, cx: &Context) -> Option<(
         let from = cx.stage.layout.spot(arrow.from)?;
         let to = cx.stage.layout.spot(arrow.to)?;
         if matches!(mark.kind, Kind::Arrow(_)) {
-            return Some(from.port.distance_to(start) + to.port.distance_to(end));
+            return Some(from.room.distance_to(start) + to.room.distance_to(end));
         }
         let is_other = mark.texts.iter().any(|text| !arrow.label.text.contains(text.trim_end_matches('…')));
         // Of two opposite channels, a tray hangs nearer to its receiver.

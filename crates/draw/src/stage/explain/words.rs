@@ -80,7 +80,7 @@ impl Context<'_> {
     /// Returns the card at which a line ends.
     pub fn card_near(&self, at: Point) -> Option<CardId> {
         let layout = self.stage.layout;
-        let nearest = cheapest(layout.shown(), |(_, spot)| Some(spot.port.distance_to(at)));
+        let nearest = cheapest(layout.shown(), |(_, spot)| Some(spot.room.distance_to(at)));
         nearest.map(|(card, _)| card)
     }
 

@@ -10,8 +10,8 @@ pub fn draw(out: &mut Shapes, rect: Rect, layout: &Layout) {
     let y = rect.middle().y;
     let mut left = rect.right();
     let mut right = rect.at.x;
-    for (_, spot) in layout.shown() {
-        let [start, end] = Route::stub(spot.port, y);
+    for (card, _) in layout.shown() {
+        let Some([start, end]) = Route::stub(layout, card, y) else { continue };
         out.line(start, end, (Kind::Bus, ""));
         left = left.min(end.x);
         right = right.max(end.x);

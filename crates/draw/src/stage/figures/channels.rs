@@ -37,8 +37,8 @@ const HOOK: f64 = 7.0;
 
 /// Returns the line in the middle of a pair of channels, and the side of it on which this channel runs.
 fn between(layout: &Layout, from: CardId, to: CardId) -> Option<(Route, Point)> {
-    let a = layout.spot(from)?.port;
-    let b = layout.spot(to)?.port;
+    let a = layout.spot(from)?.body;
+    let b = layout.spot(to)?.body;
     let direct = (b.middle() - a.middle()).unit();
     // Slanting channels lean towards each other's card, or two pairs would cross where they leave the same one.
     let lean = Point::new(direct.x * direct.y.abs() * 0.4 * a.width.min(b.width), 0.0);
@@ -52,13 +52,11 @@ fn between(layout: &Layout, from: CardId, to: CardId) -> Option<(Route, Point)> 
 
 fn lane(layout: &Layout, from: CardId, to: CardId, upright: f64, level: f64) -> Option<(Route, Point)> {
     let (middle, side) = between(layout, from, to)?;
-    let a = layout.spot(from)?.port;
-    let b = layout.spot(to)?.port;
-    let way = (middle.at(1.0) - middle.at(0.0)).unit();
+    let a = layout.spot(from)?.body;
     // On a small card, the channel still has to start inside the outline.
     let aside = Point::new(upright.min(a.width / 4.0) * side.x, level.min(a.height / 3.0) * side.y);
-    let ends = (a.exit(middle.at(0.0) + aside, way), b.exit(middle.at(1.0) + aside, way * -1.0));
-    Some((Route::Straight(ends.0, ends.1), side))
+    let way = Route::Straight(middle.at(0.0) + aside, middle.at(1.0) + aside);
+    Some((way.touching(layout, from, to), side))
 }
 
 pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {

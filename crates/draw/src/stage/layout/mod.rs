@@ -5,6 +5,7 @@
 
 pub mod action_bar;
 pub mod branches;
+pub mod footprint;
 pub mod lifelines;
 pub(super) mod ring_scale;
 pub mod tear;
@@ -12,6 +13,7 @@ pub mod tear;
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::measures::HAIR;
 use crate::numbers::{number, translate};
+use footprint::Solid;
 use netsplit_sim::{Axis, CardId, SortedMap};
 use tear::Tear;
 
@@ -75,8 +77,8 @@ pub struct Spot {
     pub room: Rect,
     /// The box or the person itself.
     pub body: Rect,
-    /// The outline at which lines end: the body, together with its queue.
-    pub port: Rect,
+    /// The part of the card at which links aim. It is covered whatever the card shows.
+    pub core: Rect,
     /// Whether the card is on the stage at all.
     pub is_shown: bool,
 }
@@ -92,7 +94,7 @@ impl Spot {
     }
 
     fn moved(self, by: Point) -> Spot {
-        Spot { room: self.room.moved(by), body: self.body.moved(by), port: self.port.moved(by), ..self }
+        Spot { room: self.room.moved(by), body: self.body.moved(by), core: self.core.moved(by), ..self }
     }
 }
 
@@ -153,6 +155,10 @@ pub struct Layout {
     pub ring: Vec<CardId>,
     /// The direction in which lines curve, if they do.
     pub flow: Option<Axis>,
+    /// The headings and the charts, which links go around. Only a fitted layout has them.
+    pub obstacles: Vec<Rect>,
+    /// What each card covers, once the cards have been drawn.
+    pub footprints: Vec<Vec<Solid>>,
 }
 
 impl Layout {

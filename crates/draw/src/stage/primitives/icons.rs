@@ -1,5 +1,6 @@
 //! The symbols on cards, as paths around the origin that fit within 16 × 16 px.
 
+use super::geometry::{Point, Rect};
 use netsplit_sim::Icon;
 
 pub const CROSS: &str = "M-5 -5L5 5M5 -5L-5 5";
@@ -11,6 +12,11 @@ pub const LOCK: &str = "M-5 -1H5V6.5H-5ZM-3 -1V-3.5a3 3 0 0 1 6 0V-1";
 pub const TICK: &str = "M-5.5 0.5L-2 4L5.5 -4";
 /// A head and shoulders, 34 px high.
 pub const PERSON: &str = "M-8.5 -8.5a8.5 8.5 0 1 0 17 0a8.5 8.5 0 1 0 -17 0M-15 17a15 14 0 0 1 30 0Z";
+/// The bounds of that head and of those shoulders.
+pub const PERSON_PARTS: [Rect; 2] = [
+    Rect { at: Point::new(-8.5, -17.0), width: 17.0, height: 17.0 },
+    Rect { at: Point::new(-15.0, 3.0), width: 30.0, height: 14.0 },
+];
 
 /// Returns an icon's path, and whether it is filled rather than stroked.
 pub fn outline(icon: Icon) -> Option<(&'static str, bool)> {

@@ -7,12 +7,10 @@ use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, HAIR, LARGE_CORNER, PADDING, SPACE};
 use crate::stage::primitives::shape::{Align, Shape, Shapes};
 use crate::stage::primitives::text::Font;
+use crate::stage::regions::INSET;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{NodeFrame, Picture, Site};
 use netsplit_text::t;
-
-/// The distance from a box's side to its heading, in px.
-const INSET: f64 = 11.0;
 
 /// `first` is the index of the first site's group.
 pub fn draw(out: &mut SiteDrawing, moment: &Moment, picture: &Picture, layout: &Layout, first: u16) {

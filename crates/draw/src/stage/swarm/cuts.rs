@@ -21,7 +21,7 @@ pub fn request(moment: &Moment, sides: &Sides) -> CutsRequest {
 pub fn cuts(request: &CutsRequest, grid: &Grid, size: (f64, f64), selected: Option<CutId>) -> Cuts {
     let spot = |node| {
         let body = grid.room(node);
-        Spot { room: body, body, port: body, is_shown: true }
+        Spot { room: body, body, core: body, is_shown: true }
     };
     let layout = Layout {
         size,

@@ -3,6 +3,7 @@
 use netsplit_draw::markup::{Element, Markup};
 use netsplit_draw::numbers::number;
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::card::with_footprints;
 use netsplit_draw::stage::content::look::spoken;
 use netsplit_draw::stage::drawing::cards;
 use netsplit_draw::stage::primitives::geometry::Insets;
@@ -81,13 +82,15 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Markup {
     let picture = Picture::ring(frame.nodes.iter().zip(&names).map(node_card).collect());
     let layout =
         LayoutRequest::new(&picture, Viewport { size, insets: Insets::both(8.0), big: false }, &[]).arrange();
+    let cards = cards(&picture, &layout, &frame, &names, &|_| None, 0.0, false);
+    let layout = with_footprints(&layout, &cards);
     let now = run.event(event).at;
     let mut lines = Shapes::default();
     for link in &picture.links {
         let ends = [link.ends.0.0, link.ends.1.0];
         let is_cut = ends.iter().any(|lane| run.state(*lane, event).is_disconnected)
             || run.partitions.iter().any(|partition| partition.separates(ends, now));
-        if let Some(route) = Route::between(&layout, link.ends.0, link.ends.1) {
+        if let Some(route) = Route::clear(&layout, link.ends.0, link.ends.1) {
             lines.path(route.path(), (if is_cut { "link is-cut" } else { "link" }, ""));
         }
     }
@@ -104,7 +107,6 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Markup {
         };
         messages.circle(route.aside(2.5).at(0.1 + 0.8 * share), 5.0, ("mote solid", "tone-follow"));
     }
-    let cards = cards(&picture, &layout, &frame, &names, &|_| None, 0.0, false);
     let cards =
         cards.iter().zip(&frame.nodes).filter_map(|(drawn, node)| Some(card(drawn.as_ref()?, node.health)));
     Element::new("g")
