@@ -109,7 +109,7 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
         let other_figures =
             layout.figures.iter().map(|(_, area)| area).filter(|figure| !figure.overlaps(&layout.ellipse));
         let headings = layout.islands.iter().map(|island| &island.heading);
-        let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures).chain(headings);
+        let mut taken = layout.shown().map(|(_, spot)| &spot.room).chain(other_figures).chain(headings);
         area.inside(layout.size) && !taken.any(|other| area.inflated(-GAP).overlaps(other))
     };
     let places = [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by));
