@@ -10,8 +10,6 @@ use crate::stage::primitives::text::Font;
 use crate::stage::regions::Region;
 use netsplit_sim::Group;
 
-pub use crate::stage::regions::heading_width;
-
 /// Adds one shape for each of the layout's groups.
 pub fn draw(out: &mut Shapes, groups: &[Group], layout: &Layout) {
     for &(index, rect) in &layout.groups {
