@@ -2,13 +2,14 @@
 //!
 //! 1. [`content`] adds what a lesson or the reader has asked for, and finds the sides of a partition.
 //! 2. [`arrange`] decides where the cards go, with an island for each side. The result is a [`layout`].
-//! 3. [`route`] finds the way from one card to another, and how far along it a message is.
+//! 3. [`route`] finds a clear way from one card to another, and how far along it a message is.
 //! 4. [`cuts`] draws the islands and the tear between them. It also reads a cut that the reader draws by hand.
 //! 5. [`messages`] places the messages in flight and their labels.
 //! 6. [`drawing`] turns all of that into lists of shapes, which the page and the exports render.
 //!
 //! The steps share the [`primitives`]. [`card`] and `figures` measure and draw the parts of a picture, so both
-//! the second step and the last one use them. A run with [`sites`] gets a box for each.
+//! the second step and the last one use them. `regions` places the groups' headings, and a run with [`sites`] gets a
+//! box for each.
 //!
 //! [`static_figure`] takes all the steps for an export, and is a good place to start reading. A run with too many
 //! nodes for cards is drawn as a [`swarm`] instead. [`explain`] reads the shapes back when the reader points at one.

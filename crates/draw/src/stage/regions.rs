@@ -33,6 +33,17 @@ impl<'a> Region<'a> {
             Some(members) => patches(members, rect, layout),
             None => vec![rect],
         };
+        let is_covered = |patch: &Rect| {
+            let heading = Rect { height: GROUP_LABEL_HEIGHT - GAP, ..*patch }.inflated(-GAP);
+            layout.shown().any(|(_, spot)| spot.room.overlaps(&heading))
+        };
+        // Close below a card that isn't a member, the heading moves to the top of the group, like a map's key.
+        if group.members.is_some() && is_covered(patches.first()?) {
+            patches[0].at.y += GROUP_LABEL_HEIGHT - GAP;
+            patches[0].height -= GROUP_LABEL_HEIGHT - GAP;
+            let width = heading_width(group).min(rect.width);
+            patches.insert(0, Rect::new(rect.at.x, rect.at.y, width, GROUP_LABEL_HEIGHT - GAP - HAIR));
+        }
         let first = patches.first_mut()?;
         *first = first.widened((heading_width(group).min(rect.width) - first.width).max(0.0) / 2.0);
         let room = first.width - 2.0 * GAP;
@@ -47,7 +58,7 @@ impl<'a> Region<'a> {
             () => centred.min(INSET),
         };
         let height = Font::SmallBold.height();
-        let at = first.at + Point::new(inset, (GROUP_LABEL_HEIGHT + 1.0 - height) / 2.0);
+        let at = first.at + Point::new(inset, (GROUP_LABEL_HEIGHT.min(first.height) + 1.0 - height) / 2.0);
         Some(Region { patches, words, heading: Rect { at, width, height } })
     }
 }

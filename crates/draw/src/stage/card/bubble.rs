@@ -10,8 +10,9 @@ use netsplit_sim::Bubble;
 /// The length of a bubble's tail, and half its width.
 const TAIL: f64 = 7.0;
 const TAIL_WING: f64 = 5.0;
-/// The padding at each side of a bubble's text, if there is room. Otherwise, both sides share it.
+/// The padding at each side of a bubble's text if there is room, and the least for both sides together.
 const TEXT_PADDING: f64 = 10.0;
+const MARGINS: f64 = 6.0;
 /// The directions in which a tail can point.
 const DOWN: Point = Point::new(0.0, 1.0);
 const LEFT: Point = Point::new(-1.0, 0.0);
@@ -19,7 +20,7 @@ const LEFT: Point = Point::new(-1.0, 0.0);
 /// Draws a bubble at the bottom of `room`, above a person.
 pub fn draw_above(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
     let font = font(bubble);
-    let lines = font.two_condensed_lines(&bubble.text, room.width - PADDING);
+    let lines = font.two_condensed_lines(&bubble.text, room.width - MARGINS);
     let width = (font.widest(&lines).max(SPACE) + 2.0 * TEXT_PADDING).min(room.width);
     let height = height(&lines, font);
     let rect = Rect::new(room.middle().x - width / 2.0, room.bottom() - TAIL - height, width, height);
@@ -30,7 +31,7 @@ pub fn draw_above(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
 pub fn draw_beside(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
     let font = font(bubble);
     let width = room.width - TAIL;
-    let lines = font.two_condensed_lines(&bubble.text, width - PADDING);
+    let lines = font.two_condensed_lines(&bubble.text, width - MARGINS);
     let height = height(&lines, font).min(room.height);
     draw(
         out,
@@ -62,6 +63,6 @@ fn draw(out: &mut CardDrawing, bubble: &Bubble, lines: &[String], rect: Rect, wa
         path(&[base - wing, base + way * TAIL, base + wing], false),
         (Kind::Ornament(kind.class()), ""),
     );
-    out.contents.lines_within(lines, rect.width - PADDING, rect.middle(), font(bubble), ink);
+    out.contents.lines_within(lines, rect.width - MARGINS, rect.middle(), font(bubble), ink);
     out.attachments.push(rect.moved(out.body.at));
 }

@@ -54,7 +54,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, detail: Detail, cx: CardContext)
             out.contents.text(below, outline.middle() + shift, Align::Middle, Font::Small, ("faint", ""));
         }
     }
-    if cx.health != Health::Up {
+    if cx.health != Health::Up || cx.is_unserved {
         out.icon(card, Point::new(outline.width - HAIR, 1.0), BADGE_SCALE, cx);
     }
 }

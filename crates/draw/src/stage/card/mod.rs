@@ -56,7 +56,7 @@ const BADGE_SCALE: f64 = 0.75;
 /// The radius of the ring around a header's icon, and how much an icon shrinks to fit inside a ring.
 const RING: f64 = 9.0;
 const IN_RING: f64 = 0.7;
-/// The radius of the red disc behind a crashed node's cross, and the cross's scale, for an icon of scale 1.
+/// The radius of the disc behind a crashed node's cross or an hourglass, and the cross's scale, for an icon of scale 1.
 const CRASH_RADIUS: f64 = 10.5;
 const CRASH_SCALE: f64 = 0.8;
 /// On a crowded stage, a timeout is hidden while more than this share of it is left.
@@ -73,6 +73,8 @@ pub struct CardContext<'a> {
     /// What the card says about the node's disk, if it has stalled.
     pub stall: Option<&'static str>,
     pub fault: Option<&'static ByzantineFault>,
+    /// Whether a fault keeps the node waiting.
+    pub is_unserved: bool,
     /// The same card a moment earlier, so that changes can be highlighted.
     pub earlier: Option<&'a Card>,
     /// The time shown, in µs.
@@ -230,6 +232,9 @@ impl CardDrawing {
         if cx.health == Health::Crashed {
             self.contents.circle(at, CRASH_RADIUS * scale, (Kind::Sign(Sign::Filled), "tone-bad"));
             self.contents.icon(data, at, CRASH_SCALE * scale, (Kind::Sign(Sign::Reversed), ""));
+        } else if data == icons::HOURGLASS {
+            self.contents.circle(at, CRASH_RADIUS * scale, (Kind::Unserved, ""));
+            self.contents.icon(data, at, scale / ICON_SCALE, (Kind::Ornament("hourglass"), ""));
         } else {
             let paint = if is_filled { Sign::Filled } else { Sign::Stroked };
             self.contents.icon(data, at, scale, (Kind::Sign(paint), ""));
@@ -301,14 +306,14 @@ impl CardDrawing {
                 parts::note(&mut self.contents, note, rect, true, cx.time);
             }
             Part::Tally(votes) => {
-                let tally = Tally::new(votes, rect.width + GAP);
+                let tally = Tally::new(votes, rect.width);
                 let used = Rect::around(rect.middle(), tally.width, rect.height);
                 tally.draw(&mut self.contents, Point::new(used.at.x, used.middle().y), cx.peers, true);
                 self.attachments.push(used.moved(self.body.at));
             }
             Part::Tags { tags, .. } => {
                 let below = Rect { height: height - PART_GAP, ..rect.moved(Point::new(0.0, PART_GAP)) };
-                let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx);
+                let plates = parts::flow_tags(&mut self.contents, tags, below.widened(-HAIR), true, cx);
                 self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
             other => parts::draw(self, other, None, rect, cx),
@@ -398,6 +403,7 @@ fn symbol(card: &Card, cx: CardContext) -> Option<(&'static str, bool)> {
         Health::Up if cx.stall.is_some() => Some((icons::STALLED_DISK, false)),
         Health::Paused => Some((icons::PAUSE, false)),
         Health::Up if cx.fault.is_some() => Some((icons::MASK, false)),
+        Health::Up if cx.is_unserved => Some((icons::HOURGLASS, true)),
         Health::Up => icons::outline(card.icon),
     }
 }
@@ -405,7 +411,7 @@ fn symbol(card: &Card, cx: CardContext) -> Option<(&'static str, bool)> {
 /// Whether the symbol says more than what kind of node this is.
 fn is_icon_news(card: &Card, cx: CardContext) -> bool {
     let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
-    is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some()
+    is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some() || cx.is_unserved
 }
 
 /// Returns the card's status, with whatever has happened to its node.

@@ -15,7 +15,9 @@ use netsplit_sim::{Bubble, Card, CardForm, Health};
 const COMPANION: Point = Point::new(14.0, -3.0);
 const COMPANION_SCALE: f64 = 0.82;
 /// Where the sign of a crash or a fault is, from the middle of the figure.
-const SIGN: Point = Point::new(19.0, -11.0);
+const SIGN: Point = Point::new(19.0, -9.0);
+/// Where the hourglass of a small figure is.
+const SMALL_SIGN: Point = Point::new(9.0, -7.0);
 /// The radius of a timeout's ring, which is opposite that sign.
 const RING: f64 = 6.0;
 
@@ -31,7 +33,7 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
         draw_large(out, card, cx);
     }
     let below = Rect::new(room.at.x, outline.height + clock + HAIR, room.width, 0.0);
-    out.parts(card, shown_parts(card, detail), below, detail, cx);
+    out.parts(card, shown_parts(card, detail), below.widened(-GAP), detail, cx);
     out.footer(card, room, detail, cx);
     if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header && !is_low) {
         bubble::draw_above(out, words, Rect { height: BUBBLE, ..room });
@@ -40,9 +42,9 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
 
 fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let middle = Point::new(out.outline().middle().x, FIGURE_MIDDLE);
-    figure(out, card, middle, 1.0);
+    figure(out, card, middle, 1.0, cx);
     out.place_timeout(card, middle + Point::new(-SIGN.x, SIGN.y), RING);
-    if cx.health != Health::Up || cx.fault.is_some() {
+    if cx.health != Health::Up || cx.fault.is_some() || cx.is_unserved {
         out.icon(card, middle + SIGN, ICON_SCALE, cx);
     }
     let name = Point::new(middle.x, PERSON_HEIGHT - PADDING);
@@ -52,9 +54,11 @@ fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
 /// Draws a person for a line, with the bubble in `beside`.
 pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardContext) {
     let middle = Point::new(SMALL_MIDDLE, beside.middle().y);
-    figure(out, card, middle, SMALL_SCALE);
+    figure(out, card, middle, SMALL_SCALE, cx);
     if cx.health != Health::Up || cx.fault.is_some() {
         out.badge(card, middle, cx);
+    } else if cx.is_unserved {
+        out.icon(card, middle + SMALL_SIGN, SMALL_SCALE * ICON_SCALE, cx);
     }
     out.contents.text(
         &card.title,
@@ -68,8 +72,12 @@ pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardCont
     }
 }
 
-fn figure(out: &mut CardDrawing, card: &Card, middle: Point, scale: f64) {
+fn figure(out: &mut CardDrawing, card: &Card, middle: Point, scale: f64, cx: CardContext) {
     out.is_person = true;
+    // Unlike a server's colour, a person's doesn't stand for a role.
+    if cx.is_unserved {
+        out.tone = "tone-bad";
+    }
     out.ground.rect(out.outline(), out.corner, ("hit", ""));
     if card.form == CardForm::Crowd {
         for side in [-COMPANION.x, COMPANION.x] {

@@ -175,9 +175,8 @@ fn point(at: Point) -> Rect {
     Rect::around(at, 0.0, 0.0)
 }
 
-fn has_named_mark(card: &Card) -> bool {
-    let is_named = |mark: &LogMark| !mark.label.is_empty();
-    card.parts.iter().any(|part| matches!(part, Part::Log(log) if log.marks.iter().any(is_named)))
+fn marks(card: &Card) -> impl Iterator<Item = &LogMark> {
+    card.parts.iter().flat_map(|part| if let Part::Log(log) = part { &log.marks[..] } else { &[] })
 }
 
 /// Returns the height of a card's footer. Notes and tallies get the same room, so that one can replace the other.
@@ -228,8 +227,9 @@ impl CardSize {
             for (other, peer) in cards.iter().enumerate() {
                 if (card.form, card.width) == (peer.form, peer.width) {
                     sizes[nth].line_name = sizes[nth].line_name.max(sizes[other].line_name);
-                    // A mark can pass from one log to another.
-                    sizes[nth].has_named_mark |= sizes[nth].has_log && sizes[other].has_named_mark;
+                    // A mark can pass to a log that has none.
+                    sizes[nth].has_named_mark |=
+                        sizes[other].has_named_mark && sizes[nth].has_log && marks(card).next().is_none();
                     if card.form == CardForm::Box && card.extra_width > 0 {
                         sizes[nth].least_width = sizes[nth].least_width.max(sizes[other].name_width);
                     }
@@ -259,7 +259,7 @@ impl CardSize {
             parts: [Detail::Full, Detail::Compact, Detail::Line, Detail::Header].map(height),
             clock_entries: card.clock_entries,
             has_log,
-            has_named_mark: has_named_mark(card),
+            has_named_mark: marks(card).any(|mark| !mark.label.is_empty()),
             has_queue: card.queue.is_some(),
             is_silent: card.is_silent,
             footer: [Detail::Full, Detail::Compact].map(|detail| footer_height(card, detail)),

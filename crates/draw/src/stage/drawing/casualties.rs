@@ -2,25 +2,20 @@
 
 use super::Stage;
 use crate::stage::card::CardDrawing;
-use crate::stage::primitives::geometry::Point;
 use crate::stage::primitives::kind::Kind;
-use crate::stage::primitives::measures::{HAIR, SMALL_CORNER};
-use crate::stage::primitives::shape::Shape;
-use netsplit_sim::{Card, Cell, CellState, Health, Log, NodeId, Part, Status};
+use crate::stage::primitives::measures::SMALL_CORNER;
+use netsplit_sim::{Card, CardForm, Cell, CellState, Frame, Health, Log, NodeId, NodeSet, Part, Status};
 
-/// The radius of the sign on a node that is kept waiting, in px, and the hourglass in it.
-const SIGN_RADIUS: f64 = 8.0;
-const HOURGLASS: &str = "M-3.5 -4.5H3.5L-3.5 4.5H3.5Z";
-/// Where a person's sign is, from the middle of the figure.
-const BESIDE_HEAD: Point = Point::new(17.0, -8.0);
-/// On a card that is lower than this, in px, the sign shrinks.
-const FULL_SIGN_HEIGHT: f64 = 32.0;
+/// The status is costly, and without a fault there is no casualty.
+fn has_fault(frame: &Frame) -> bool {
+    !frame.cuts.is_empty() || frame.nodes.iter().any(|node| node.health != Health::Up)
+}
 
-pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
+/// Returns the nodes whose cards say that they are kept waiting.
+pub fn unserved(stage: &Stage) -> NodeSet {
     let frame = stage.moment.frame;
-    // The status is costly, and without a fault there is no casualty.
-    if frame.cuts.is_empty() && frame.nodes.iter().all(|node| node.health == Health::Up) {
-        return;
+    if !has_fault(frame) {
+        return NodeSet::default();
     }
     let status = (stage.moment.status)();
     // A sign on every server, or on dozens of them, would single out none.
@@ -28,11 +23,22 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
         frame.nodes.iter().any(|it| it.health == Health::Up && !status.unserved.contains(it.id));
     // A server with its side's mark needs no second sign, because that side's heading says what fails.
     let marks_servers = is_anyone_served && !stage.layout.is_crowded() && stage.cuts.marks.0.is_empty();
-    for (node, card) in frame.nodes.iter().zip(cards) {
+    let cards = frame.nodes.iter().zip(&stage.picture.cards);
+    let marked = cards.filter(|(node, card)| {
+        let is_person = matches!(card.form, CardForm::Person | CardForm::Crowd);
+        node.health == Health::Up && is_unserved(&status, node.id) && (is_person || marks_servers)
+    });
+    marked.map(|(node, _)| node.id).collect()
+}
+
+/// Marks the log entries that are out of reach.
+pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
+    if !has_fault(stage.moment.frame) {
+        return;
+    }
+    let status = (stage.moment.status)();
+    for (node, card) in stage.moment.frame.nodes.iter().zip(cards) {
         let Some(card) = card else { continue };
-        if node.health == Health::Up && is_unserved(&status, node.id) && (card.is_person || marks_servers) {
-            mark_unserved(card);
-        }
         let Some(window) = card.log else { continue };
         for slot in stranded(stage, &status, node.id).into_iter().filter_map(|index| window.slot(index)) {
             card.contents.rect(slot, SMALL_CORNER, (Kind::Stranded, ""));
@@ -44,19 +50,6 @@ pub fn mark(stage: &Stage, cards: &mut [Option<CardDrawing>]) {
 fn is_unserved(status: &Status, node: NodeId) -> bool {
     let is_on_working_side = status.sides.iter().any(|side| side.is_working && side.nodes.contains(node));
     status.unserved.contains(node) && !is_on_working_side
-}
-
-fn mark_unserved(card: &mut CardDrawing) {
-    let (at, scale) = match card.ground.0.last() {
-        Some(Shape::Icon(_, middle, scale, _)) if card.is_person => (*middle + BESIDE_HEAD * *scale, *scale),
-        _ => (Point::new(card.body.width - HAIR, 0.0), (card.body.height / FULL_SIGN_HEIGHT).min(1.0)),
-    };
-    // A server's colour says what its role is.
-    if card.is_person {
-        card.tone = "tone-bad";
-    }
-    card.contents.circle(at, SIGN_RADIUS * scale, (Kind::Unserved, ""));
-    card.contents.icon(HOURGLASS, at, scale, (Kind::Ornament("hourglass"), ""));
 }
 
 /// Whether a node has crashed, or is cut off from the side that still works.

@@ -26,7 +26,7 @@ use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
 use clock_rows::ClockRows;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, PayloadContent, Picture};
+use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, NodeSet, PayloadContent, Picture};
 use waiting::with_waiting_time;
 
 /// What the reader is doing on the stage.
@@ -77,23 +77,31 @@ pub struct Drawing {
     pub labels: LabelHistory,
 }
 
-/// Draws the cards of a picture. `earlier` returns a card as it was a moment ago, and `time` is in µs.
-pub fn cards<'a>(
+/// What the cards of a run show beyond its picture.
+#[derive(Default)]
+pub struct Circumstances<'a> {
+    /// The picture as it was a moment ago.
+    earlier: Option<&'a Picture>,
+    unserved: NodeSet,
+    time_us: f64,
+    is_about_terms: bool,
+}
+
+pub fn cards(
     picture: &Picture,
     layout: &Layout,
     frame: &Frame,
     names: &[String],
-    earlier: &dyn Fn(usize) -> Option<&'a netsplit_sim::Card>,
-    time: f64,
-    is_about_terms: bool,
+    now: &Circumstances,
 ) -> Vec<Option<CardDrawing>> {
-    let grid = LogGrid::of(picture, is_about_terms);
+    let grid = LogGrid::of(picture, now.is_about_terms);
     let sizes = if layout.detail == Detail::Line { CardSize::all(&picture.cards) } else { Vec::new() };
-    let card = |(nth, card)| {
+    let card = |(nth, card): (usize, &netsplit_sim::Card)| {
         let cx = CardContext {
-            earlier: earlier(nth),
+            earlier: now.earlier.and_then(|earlier| earlier.cards.get(nth)),
+            is_unserved: now.unserved.contains(nth.into()),
             size: sizes.get(nth),
-            ..context(nth, picture, frame, names, &grid, time)
+            ..context(nth, picture, frame, names, &grid, now.time_us)
         };
         Some(CardDrawing::new(card, layout.spot(CardId(nth as u16))?, layout.detail, cx))
     };
@@ -122,6 +130,7 @@ fn context<'a>(
             .filter(|node| node.is_disk_stalled && node.health != Health::Crashed)
             .map(crate::describe::condition),
         fault: node.and_then(|node| node.fault),
+        is_unserved: false,
         earlier: None,
         time,
         grid,
@@ -276,11 +285,15 @@ impl Stage<'_> {
         let frame = moment.frame;
         let time = moment.time_us;
         let earlier = subject::earlier_picture(self);
-        let earlier_card = |nth: usize| earlier.as_ref()?.cards.get(nth);
-        let names = moment.world.short_titles();
-        let cards = cards(picture, layout, frame, names, &earlier_card, time, is_about_terms(moment));
+        let now = Circumstances {
+            earlier: earlier.as_deref(),
+            unserved: casualties::unserved(self),
+            time_us: time,
+            is_about_terms: is_about_terms(moment),
+        };
+        let cards = cards(picture, layout, frame, moment.world.short_titles(), &now);
         let mut out = Drawing { cards, close_up: self.close_up(frame), labels, ..Drawing::default() };
-        self.show_waiting_times(&mut out.cards, frame);
+        self.show_waiting_times(&mut out.cards, frame, &now.unserved);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         let is_crowded = layout.is_crowded();
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
@@ -298,7 +311,7 @@ impl Stage<'_> {
         out
     }
 
-    fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
+    fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame, unserved: &NodeSet) {
         let Stage { moment, picture, layout, .. } = *self;
         let grid = LogGrid::default();
         for (id, spot) in layout.shown() {
@@ -307,6 +320,7 @@ impl Stage<'_> {
                 picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), moment))
             {
                 let cx = context(nth, picture, frame, moment.world.short_titles(), &grid, moment.time_us);
+                let cx = CardContext { is_unserved: unserved.contains(nth.into()), ..cx };
                 cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
             }
         }

@@ -8,6 +8,7 @@ pub const PAUSE: &str = "M-3 -5.5V5.5M3 -5.5V5.5";
 pub const STALLED_DISK: &str =
     "M-6 -4a6 2.5 0 0 1 12 0a6 2.5 0 0 1 -12 0V4a6 2.5 0 0 0 12 0V-4M-7.5 7.5L7.5 -7.5";
 pub const MASK: &str = "M-8 -4Q0 -7.5 8 -4Q8 5.5 3.3 4Q0 1.3 -3.3 4Q-8 5.5 -8 -4ZM-5 -1h2.5M2.5 -1H5";
+pub const HOURGLASS: &str = "M-3.5 -4.5H3.5L-3.5 4.5H3.5Z";
 pub const LOCK: &str = "M-5 -1H5V6.5H-5ZM-3 -1V-3.5a3 3 0 0 1 6 0V-1";
 pub const TICK: &str = "M-5.5 0.5L-2 4L5.5 -4";
 /// A head and shoulders, 34 px high.

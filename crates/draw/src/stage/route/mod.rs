@@ -83,7 +83,7 @@ impl Route {
     fn first_contact(&self, layout: &Layout, card: CardId, mut share: f64) -> f64 {
         let body = [Solid { area: layout.spots[card.index()].body, corner: 0.0 }];
         let solids = layout.footprints.get(card.index()).map_or(&body[..], Vec::as_slice);
-        // In a lopsided bend, a fraction of the way can be twice as long as elsewhere.
+        // Towards the ends of a tight bend, a fraction of the way can be twice as long as elsewhere.
         let longest = match self {
             Route::Straight(a, b) => a.distance(*b),
             _ => 2.0 * length(&self.points()),

@@ -29,7 +29,7 @@ pub struct End {
 
 impl End {
     /// Returns the middle of the core or, for a long one, its point that is nearest to `other`.
-    pub fn aim(&self, other: &End) -> Point {
+    fn aim(&self, other: &End) -> Point {
         let [own, theirs] = [self, other].map(|End { core, .. }| {
             Rect::around(core.middle(), (core.width - ELONGATED * core.height).max(0.0), 0.0)
         });
@@ -37,11 +37,14 @@ impl End {
         nearest(&own, Point::new(x, 0.0))
     }
 
-    /// Returns the points of the core at which a direct line can end, best first.
-    fn aims(&self, other: &End) -> [Point; 3] {
+    /// Returns the points of the core at which a direct line can end: the best one, and others from left to right.
+    fn aims(&self, other: &End) -> Vec<Point> {
         let best = self.aim(other);
-        let level = |x| Point::new(x, best.y);
-        [best, level(self.core.at.x), level(self.core.right())]
+        let others = [0.0, 0.25, 0.5, 0.75, 1.0].map(|share| self.core.at.x + self.core.width * share);
+        let mut aims: Vec<Point> =
+            [best.x].into_iter().chain(others).map(|x| Point::new(x, best.y)).collect();
+        aims.dedup();
+        aims
     }
 }
 
@@ -74,14 +77,12 @@ impl Search<'_> {
         if let Some([a, b]) = square.find(|ends| self.is_clear(ends)) {
             return Some(Route::Straight(a, b));
         }
-        let pairs = || from.aims(to).into_iter().flat_map(|a| to.aims(from).map(|b| [a, b]));
-        let offset = |[a, b]: [Point; 2]| a.distance(aims[0]) + b.distance(aims[1]);
-        let curves = pairs().filter_map(|ends| Some((ends, self.s_curve(ends, flow?)?)));
-        let curve = cheapest(curves, |(ends, curve)| self.is_clear(&curve.points()).then(|| offset(*ends)));
-        curve.map(|(_, curve)| Route::Winding(curve)).or_else(|| {
-            let [a, b] = cheapest(pairs(), |ends| self.is_clear(ends).then(|| offset(*ends)))?;
-            Some(Route::Straight(a, b))
-        })
+        let [starts, ends] = [from.aims(to), to.aims(from)];
+        let mut pairs: Vec<[Point; 2]> = starts.iter().flat_map(|a| ends.iter().map(|b| [*a, *b])).collect();
+        pairs.sort_by_key(|[a, b]| (a.distance(aims[0]) + b.distance(aims[1])) as u32);
+        let curves = pairs.iter().filter_map(|ends| self.s_curve(*ends, flow?)).map(Route::Winding);
+        let lines = pairs.iter().map(|[a, b]| Route::Straight(*a, *b));
+        curves.chain(lines).find(|route| self.is_clear(&route.points()))
     }
 
     /// Returns a curve that leaves one room and enters the other along `axis`, if they are far enough apart.

@@ -29,6 +29,13 @@ impl Bend {
         (2.0 * self.0[0].distance(self.0[2]) + length(&self.0)) / 3.0
     }
 
+    /// Returns the curve's parameter at a fraction of its length, as if its speed changed evenly from end to end.
+    fn parameter(&self, share: f64) -> f64 {
+        let [first, last] = [0, 2].map(|end| self.0[end].distance(self.0[1]));
+        let speed = libm::sqrt(first * first + (last * last - first * first) * share);
+        share * (first + last) / (first + speed).max(f64::EPSILON)
+    }
+
     pub fn points(self) -> impl Iterator<Item = Point> {
         (0..=PIECES)
             .map(|nth| f64::from(nth) / f64::from(PIECES))
@@ -75,8 +82,8 @@ impl Winding {
         for piece in self.pieces() {
             let length = piece.length();
             if left < length {
-                let share = left.max(0.0) / length.max(f64::EPSILON);
-                return piece.blossom(share, share);
+                let parameter = piece.parameter(left.max(0.0) / length.max(f64::EPSILON));
+                return piece.blossom(parameter, parameter);
             }
             left -= length;
         }
@@ -94,6 +101,7 @@ impl Winding {
             let length = piece.length();
             let [first, last] = [from, to].map(|share| ((share * whole - passed) / length).clamp(0.0, 1.0));
             if nth % 2 == 1 && first < last {
+                let [first, last] = [first, last].map(|share| piece.parameter(share));
                 let shares = [(first, first), (first, last), (last, last)];
                 part.bends[part.count] = Bend(shares.map(|(from, to)| piece.blossom(from, to)));
                 part.count += 1;

@@ -5,7 +5,7 @@ use netsplit_draw::numbers::number;
 use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
 use netsplit_draw::stage::card::with_footprints;
 use netsplit_draw::stage::content::look::spoken;
-use netsplit_draw::stage::drawing::cards;
+use netsplit_draw::stage::drawing::{Circumstances, cards};
 use netsplit_draw::stage::primitives::geometry::Insets;
 use netsplit_draw::stage::primitives::shape::Shapes;
 use netsplit_draw::stage::route::Route;
@@ -82,7 +82,7 @@ pub fn drawing(run: &Run, event: u32, size: (f64, f64)) -> Markup {
     let picture = Picture::ring(frame.nodes.iter().zip(&names).map(node_card).collect());
     let layout =
         LayoutRequest::new(&picture, Viewport { size, insets: Insets::both(8.0), big: false }, &[]).arrange();
-    let cards = cards(&picture, &layout, &frame, &names, &|_| None, 0.0, false);
+    let cards = cards(&picture, &layout, &frame, &names, &Circumstances::default());
     let layout = with_footprints(&layout, &cards);
     let now = run.event(event).at;
     let mut lines = Shapes::default();
