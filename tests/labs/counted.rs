@@ -3,13 +3,15 @@
 use crate::scenes::opened;
 use crate::stage::{SIZES, draw, drawn_scenes, layout, raft, texts};
 use netsplit_draw::stage::card::CardDrawing;
+use netsplit_draw::stage::card::Tally;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::drawing::Drawing;
+use netsplit_draw::stage::primitives::geometry::Point;
 use netsplit_draw::stage::primitives::geometry::Rect;
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
-use netsplit_sim::{Health, MS, NodeFrame, Part};
+use netsplit_sim::{Health, MS, NodeFrame, Part, Votes};
 use netsplit_test_kit::live::{a_while, at_opening, wait};
 use netsplit_test_kit::status::{Dice, random_fault};
 use netsplit_test_support::effort::{effort, first_seed};
@@ -103,6 +105,19 @@ fn a_tally_has_a_dot_for_each_vote_needed_and_names_those_that_it_has() {
     let tally = first_tally(5);
     let words: Vec<&str> = tally.texts().iter().map(|text| text.text.as_str()).collect();
     assert_eq!((dot_count(&tally), words), (3, vec!["n2", "1 vote, needs 3"]));
+}
+
+#[test]
+fn a_tally_has_as_many_full_dots_as_it_counts_in_any_width() {
+    for (yes, room) in (0..=7).flat_map(|yes| (120..260).step_by(20).map(move |room| (yes, room))) {
+        let votes = Votes::new(format!("knows of {yes} copies"), yes, 0, 7, 3);
+        let mut shapes = Shapes::default();
+        Tally::new(&votes, room.into()).draw(&mut shapes, Point::default(), &[], false);
+        let tally = tallies_in(&shapes.0).pop().expect("it is drawn");
+        let is_full = |shape: &&Shape| matches!(shape, Shape::Circle(.., (_, "tone-good")));
+        let is_bar = dot_count(&tally) == 0 && room < 180;
+        assert!(is_bar || tally.0.iter().filter(is_full).count() as u64 == yes, "{yes} in {room} px");
+    }
 }
 
 #[test]

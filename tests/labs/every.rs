@@ -47,6 +47,9 @@ macro_rules! common_tests {
             quick links_join_only_kinds_of_node_that_exchange_messages if all_files,
             quick an_instant_looks_the_same_whether_it_was_played_or_sought,
         }
+        tests_from! { rooms, $id:
+            quick cards_stay_in_their_rooms_and_links_have_clear_ways_through_a_kill_and_a_split,
+        }
         tests_from! { explanations, $id:
             quick every_mark_has_an_explanation_that_fits_beside_it,
         }

@@ -36,6 +36,7 @@ mod names;
 mod phone;
 mod pictures;
 mod record;
+mod rooms;
 mod rules;
 mod scenes;
 mod scripts;

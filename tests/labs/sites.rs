@@ -1,6 +1,7 @@
 //! Tests that every lab's picture shows who is in which site.
 
 use crate::explanations::{complaints, with_marks};
+use crate::rooms::{misplaced_cards, misplaced_links};
 use crate::stage::{SIZES, draw, layout};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::layout::Layout;
@@ -70,8 +71,10 @@ pub fn each_node_is_shown_in_its_site_also_when_one_is_down_or_cut_through(lab: 
             }
             let size = SIZES[(count + step) % SIZES.len()];
             let layout = layout(&player, size);
-            let (drawing, _) = draw(&player, &layout, &light);
+            let (drawing, cuts) = draw(&player, &layout, &light);
             let mut found = misplaced(&player, &layout, &drawing.sites);
+            found.extend(misplaced_cards(&drawing, &layout));
+            found.extend(misplaced_links(&drawing, &cuts, &layout));
             found.extend(with_marks(&player, size, &light, |_| {}, |marks, it| complaints(marks, it, size)));
             wrong.extend(found.iter().map(|why| format!("{count} sites, step {step}, on {size:?}: {why}")));
         }

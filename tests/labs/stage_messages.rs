@@ -1,14 +1,14 @@
 //! Tests that messages can be seen: they are large enough, ride on their lines, and say what they are.
 
+use crate::rooms::lines;
 use crate::stage::{SIZES, draw, layout};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::drawing::Drawing;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
 use netsplit_draw::stage::primitives::geometry::{Point, distance_to_segment};
-use netsplit_draw::stage::primitives::measures::PADDING;
+use netsplit_draw::stage::primitives::kind::Kind;
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
-use netsplit_draw::stage::route::Route;
 use netsplit_engine::player::{Player, StepSize};
 use netsplit_kit::script::cut;
 use netsplit_sim::{MS, NodeId};
@@ -47,29 +47,8 @@ fn token(drawing: &Drawing, flight: &Flight) -> Shapes {
     drawing.dots.0.iter().chain(&drawing.messages.0).find_map(own).expect("every flight is drawn")
 }
 
-/// Reads the straight and the curved lines back from their path data.
-fn lines(shapes: &[Shape]) -> Vec<Route> {
-    let read = |shape: &Shape| match shape {
-        Shape::Group(_, shapes) => lines(shapes),
-        Shape::Path(data, _) => {
-            let numbers: Vec<f64> =
-                data.split(['M', 'L', 'C', ' ']).filter_map(|it| it.parse().ok()).collect();
-            let points: Vec<Point> =
-                numbers.as_chunks::<2>().0.iter().map(|it| Point::new(it[0], it[1])).collect();
-            match points[..] {
-                [a, b] => vec![Route::Straight(a, b)],
-                [a, b, c, d] if data.contains('C') => vec![Route::Curve([a, b, c, d])],
-                _ => Vec::new(),
-            }
-        }
-        _ => Vec::new(),
-    };
-    shapes.iter().flat_map(read).collect()
-}
-
-fn is_on(line: &Route, at: Point) -> bool {
-    let mut pieces = Route::shares().zip(Route::shares().skip(1));
-    pieces.any(|(from, to)| distance_to_segment(at, line.at(from), line.at(to)) < TOLERANCE)
+fn is_on(line: &[Point], at: Point) -> bool {
+    line.windows(2).any(|piece| distance_to_segment(at, piece[0], piece[1]) < TOLERANCE)
 }
 
 #[test]
@@ -88,10 +67,8 @@ fn a_message_is_at_least_ten_pixels_wide() {
 #[test]
 fn a_message_rides_on_a_line_that_touches_both_its_ends() {
     for_instants(SIZES[0], |drawing, layout, instant| {
-        let lines = lines(&drawing.links.0);
-        // A line stops just short of a person's name or speech bubble.
-        let touches =
-            |node: NodeId, at| layout.spots[node.index()].room.inflated(PADDING).distance_to(at) < TOLERANCE;
+        let lines = lines(&drawing.links, |kind| matches!(kind, Kind::Link { .. }));
+        let touches = |node: NodeId, at| layout.spots[node.index()].room.distance_to(at) < TOLERANCE;
         let is_in_card =
             |at| drawing.cards.iter().flatten().any(|card| card.body.distance_to(at) < TOLERANCE);
         for (flight, _) in drawing.flights.iter().filter(|(it, _)| it.name.copy == 0 && !it.is_lost()) {
@@ -102,7 +79,7 @@ fn a_message_rides_on_a_line_that_touches_both_its_ends() {
             );
             assert!(lines.iter().any(|line| is_on(line, route.at(0.5))), "{instant}: {flight:?}");
             // A cell goes on to its slot in a log.
-            assert!(is_on(route, dot.at) || is_in_card(dot.at), "{instant}: {flight:?}");
+            assert!(is_on(&route.points(), dot.at) || is_in_card(dot.at), "{instant}: {flight:?}");
         }
     });
 }
@@ -155,7 +132,10 @@ fn blocked_messages_fly_to_the_gutter() {
         let blocked = drawing.flights.iter().map(|(flight, _)| flight).filter(|it| it.ends_in_gutter(&cuts));
         for flight in blocked {
             seen += 1;
-            assert!(!flight.message_dot.gone && is_on(&flight.route, flight.message_dot.at), "{flight:?}");
+            assert!(
+                !flight.message_dot.gone && is_on(&flight.route.points(), flight.message_dot.at),
+                "{flight:?}"
+            );
         }
     }
     assert!(seen > 0);

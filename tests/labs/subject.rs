@@ -1,11 +1,12 @@
 //! Tests that a lab's subject is the last thing to go when room is short.
 
-use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, draw, drawn_scenes, opening, request, texts};
+use crate::stage::{LOW_EMBEDS, PHONE_EMBED, SIZES, draw, drawn_scenes, opening, request};
 use netsplit_catalogue::lessons;
 use netsplit_draw::stage::card::CardDrawing;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::staged;
 use netsplit_draw::stage::layout::{Detail, Layout};
+use netsplit_draw::stage::primitives::shape::Shape;
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, queries};
 use netsplit_lesson_format::Action;
@@ -242,10 +243,13 @@ pub fn no_heading_is_clipped_in_outline_or_over_few_nodes(lab: &'static Lab) {
             let light = Highlights { is_outline, hidden, ..Highlights::default() };
             for size in [SIZES[0], LOW_EMBEDS[1]] {
                 let layout = request(&player, size, &light).arrange();
-                for (text, _) in texts(&draw(&player, &layout, &light)) {
-                    let is_start = |start| picture.groups.iter().any(|group| group.label.starts_with(start));
-                    if text.strip_suffix('…').is_some_and(is_start) {
-                        wrong.insert(format!("{} on {size:?}: {text}", scene.id));
+                let (drawing, _) = draw(&player, &layout, &light);
+                for ((group, _), region) in layout.groups.iter().zip(&drawing.backdrop.0) {
+                    let label = &picture.groups[usize::from(*group)].label;
+                    let Shape::Group(_, shapes) = region else { panic!("a region is a group") };
+                    let is_whole = |shape: &Shape| matches!(shape, Shape::Text(text) if text.text == *label);
+                    if !shapes.is_empty() && !shapes.iter().any(is_whole) {
+                        wrong.insert(format!("{} on {size:?}: {label}", scene.id));
                     }
                 }
             }
