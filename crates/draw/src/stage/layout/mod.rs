@@ -15,6 +15,7 @@ use super::primitives::measures::HAIR;
 use crate::numbers::{number, translate};
 use footprint::Solid;
 use netsplit_sim::{Axis, CardId, SortedMap};
+use std::borrow::Cow;
 use tear::Tear;
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
@@ -165,6 +166,12 @@ impl Layout {
     /// Returns a card's spot, if the card is on the stage.
     pub fn spot(&self, card: impl Into<CardId>) -> Option<&Spot> {
         self.spots.get(card.into().index()).filter(|spot| spot.is_shown)
+    }
+
+    /// Returns what a card covers. Until the cards have been drawn, that is taken to be its body.
+    pub fn footprint(&self, card: CardId) -> Cow<'_, [Solid]> {
+        let body = || vec![Solid { area: self.spots[card.index()].body, corner: 0.0 }].into();
+        self.footprints.get(card.index()).map_or_else(body, |solids| Cow::Borrowed(&solids[..]))
     }
 
     pub fn shown(&self) -> impl Iterator<Item = (CardId, &Spot)> + Clone {

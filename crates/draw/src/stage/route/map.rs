@@ -4,9 +4,11 @@ use super::Route;
 use super::obstacle::{HEADING_BERTH, Obstacle, WIDE_BERTH};
 use super::search::{End, Search};
 use crate::stage::layout::Layout;
+use crate::stage::layout::footprint::Solid;
 use crate::stage::layout::tear::Border;
 use crate::stage::primitives::geometry::{Point, Rect};
 use netsplit_sim::{Axis, CardId, SortedMap};
+use std::borrow::Cow;
 use std::cell::RefCell;
 
 /// A page can show several stages at the same time.
@@ -58,7 +60,16 @@ struct Map {
     ground: Ground,
     /// Each with the card whose room it is.
     obstacles: Vec<(Option<usize>, Obstacle)>,
-    ways: SortedMap<(CardId, CardId), Option<Route>>,
+    ways: SortedMap<(CardId, CardId), Way>,
+}
+
+#[derive(Default)]
+struct Way {
+    /// From the core of one card to that of the other.
+    whole: Option<Route>,
+    /// The part between the cards' footprints, as they were when it was last asked for.
+    route: Option<Route>,
+    footprints: [Vec<Solid>; 2],
 }
 
 impl Map {
@@ -96,11 +107,12 @@ impl Map {
     }
 }
 
-/// Returns the clear way from the core of one card to that of another, if there is one. Both directions share it.
-pub fn way(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
+/// Returns the clear route between two cards, if there is one. Both directions share it.
+pub fn route(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
     if from > to {
-        return way(layout, to, from).map(Route::reversed);
+        return route(layout, to, from).map(Route::reversed);
     }
+    layout.spot(from).and(layout.spot(to))?;
     let ground = Ground::of(layout);
     MAPS.with_borrow_mut(|maps| {
         if let Some(nth) = maps.iter().position(|map| map.ground == ground) {
@@ -110,10 +122,16 @@ pub fn way(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
             maps.insert(0, Map::new(ground));
         }
         let map = &mut maps[0];
-        map.ways.get(&(from, to)).copied().unwrap_or_else(|| {
-            let way = map.search([from.index(), to.index()]);
-            map.ways.insert((from, to), way);
-            way
-        })
+        if map.ways.get(&(from, to)).is_none() {
+            map.ways
+                .insert((from, to), Way { whole: map.search([from.index(), to.index()]), ..Way::default() });
+        }
+        let way = map.ways.get_or_insert_default((from, to));
+        let footprints = [from, to].map(|card| layout.footprint(card));
+        if footprints != way.footprints {
+            way.route = way.whole.map(|whole| whole.touching(layout, from, to));
+            way.footprints = footprints.map(Cow::into_owned);
+        }
+        way.route
     })
 }

@@ -13,7 +13,6 @@ mod tests;
 mod winding;
 
 use super::layout::Layout;
-use super::layout::footprint::Solid;
 use super::primitives::geometry::{Point, crossing, length, path};
 use crate::numbers::px;
 use netsplit_sim::CardId;
@@ -30,7 +29,7 @@ pub const APPROACH: f64 = 0.12;
 /// Returns whether there is a clear way between two cards, which is cheap enough to ask of each layout that is tried.
 /// The groups' headings count only in a [fitted](super::card::fitted_layout) layout.
 pub fn has_clear_way(layout: &Layout, from: CardId, to: CardId) -> bool {
-    map::way(layout, from, to).is_some()
+    map::route(layout, from, to).is_some()
 }
 
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -46,14 +45,14 @@ pub enum Route {
 impl Route {
     /// Returns the route on which a line between two cards crosses nothing, if there is one.
     pub fn clear(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
-        Some(map::way(layout, from, to)?.touching(layout, from, to))
+        map::route(layout, from, to)
     }
 
     /// Returns the route of a message between two cards, if both are on the stage. Without a clear way, it passes
     /// straight beneath whatever lies between them.
     pub fn between(layout: &Layout, from: CardId, to: CardId) -> Option<Route> {
         let beneath = Route::Straight(layout.spot(from)?.core.middle(), layout.spot(to)?.core.middle());
-        Some(map::way(layout, from, to).unwrap_or(beneath).touching(layout, from, to))
+        map::route(layout, from, to).or_else(|| Some(beneath.touching(layout, from, to)))
     }
 
     /// Returns the route between two cards along a bus at height `y`, if both are on the stage.
@@ -81,8 +80,7 @@ impl Route {
 
     /// Returns the first fraction of the way, from `share` on, at which the route touches a card.
     fn first_contact(&self, layout: &Layout, card: CardId, mut share: f64) -> f64 {
-        let body = [Solid { area: layout.spots[card.index()].body, corner: 0.0 }];
-        let solids = layout.footprints.get(card.index()).map_or(&body[..], Vec::as_slice);
+        let solids = layout.footprint(card);
         // Towards the ends of a tight bend, a fraction of the way can be twice as long as elsewhere.
         let longest = match self {
             Route::Straight(a, b) => a.distance(*b),

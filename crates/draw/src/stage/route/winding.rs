@@ -1,7 +1,7 @@
 //! A line of straight pieces with round bends between them.
 
 use crate::numbers::px;
-use crate::stage::primitives::geometry::{Point, length};
+use crate::stage::primitives::geometry::Point;
 use std::fmt::Write;
 
 /// A reader couldn't follow a line with more bends than this.
@@ -24,14 +24,17 @@ impl Bend {
         start.towards(corner, from).towards(corner.towards(end, from), to)
     }
 
-    /// Estimates the length, which lies between those of the chord and of the way through the corner.
+    /// Estimates the length, which lies between those of the straight way and of the way through the corner.
     fn length(&self) -> f64 {
-        (2.0 * self.0[0].distance(self.0[2]) + length(&self.0)) / 3.0
+        let [start, corner, end] = self.0;
+        (2.0 * start.distance(end) + start.distance(corner) + corner.distance(end)) / 3.0
     }
 
     /// Returns the curve's parameter at a fraction of its length, as if its speed changed evenly from end to end.
     fn parameter(&self, share: f64) -> f64 {
-        let [first, last] = [0, 2].map(|end| self.0[end].distance(self.0[1]));
+        let [start, corner, end] = self.0;
+        let first = start.distance(corner);
+        let last = corner.distance(end);
         let speed = libm::sqrt(first * first + (last * last - first * first) * share);
         share * (first + last) / (first + speed).max(f64::EPSILON)
     }
@@ -50,36 +53,39 @@ pub struct Winding {
     bends: [Bend; BENDS_MAX],
     count: usize,
     end: Point,
+    length: f64,
 }
 
 impl Winding {
     /// Returns `None` if there are too many bends.
     pub fn new(start: Point, bends: &[Bend], end: Point) -> Option<Winding> {
-        let mut winding = Winding { start, bends: [Bend::default(); BENDS_MAX], count: bends.len(), end };
-        winding.bends.get_mut(..bends.len())?.copy_from_slice(bends);
-        Some(winding)
+        let mut all = [Bend::default(); BENDS_MAX];
+        all.get_mut(..bends.len())?.copy_from_slice(bends);
+        Some(Winding { start, bends: all, count: bends.len(), end, length: 0.0 }.measured())
+    }
+
+    fn measured(self) -> Winding {
+        Winding { length: (0..=2 * self.count).map(|nth| self.piece(nth).length()).sum(), ..self }
     }
 
     fn bends(&self) -> &[Bend] {
         &self.bends[..self.count]
     }
 
-    /// Returns the straight pieces and the bends in turn. The first and the last piece are straight.
-    fn pieces(&self) -> impl Iterator<Item = Bend> {
-        let starts = [self.start].into_iter().chain(self.bends().iter().map(|bend| bend.0[2]));
-        starts.enumerate().flat_map(|(nth, start)| {
-            let bend = self.bends().get(nth).copied();
-            [Bend::straight(start, bend.map_or(self.end, |bend| bend.0[0]))].into_iter().chain(bend)
-        })
-    }
-
-    pub fn length(&self) -> f64 {
-        self.pieces().map(|piece| piece.length()).sum()
+    /// Straight pieces and bends take turns. The first and the last piece are straight.
+    fn piece(&self, nth: usize) -> Bend {
+        let bend = nth / 2;
+        if nth % 2 == 1 {
+            return self.bends[bend];
+        }
+        let start = if bend == 0 { self.start } else { self.bends[bend - 1].0[2] };
+        Bend::straight(start, if bend == self.count { self.end } else { self.bends[bend].0[0] })
     }
 
     pub fn at(&self, share: f64) -> Point {
-        let mut left = share * self.length();
-        for piece in self.pieces() {
+        let mut left = share * self.length;
+        for nth in 0..=2 * self.count {
+            let piece = self.piece(nth);
             let length = piece.length();
             if left < length {
                 let parameter = piece.parameter(left.max(0.0) / length.max(f64::EPSILON));
@@ -93,13 +99,13 @@ impl Winding {
     /// Returns the part between two fractions of the way.
     #[must_use]
     pub fn part(&self, from: f64, to: f64) -> Winding {
-        let whole = self.length();
-        let mut part =
-            Winding { start: self.at(from), bends: [Bend::default(); BENDS_MAX], count: 0, end: self.at(to) };
+        let mut part = Winding { start: self.at(from), count: 0, end: self.at(to), ..*self };
         let mut passed = 0.0;
-        for (nth, piece) in self.pieces().enumerate() {
+        for nth in 0..=2 * self.count {
+            let piece = self.piece(nth);
             let length = piece.length();
-            let [first, last] = [from, to].map(|share| ((share * whole - passed) / length).clamp(0.0, 1.0));
+            let [first, last] =
+                [from, to].map(|share| ((share * self.length - passed) / length).clamp(0.0, 1.0));
             if nth % 2 == 1 && first < last {
                 let [first, last] = [first, last].map(|share| piece.parameter(share));
                 let shares = [(first, first), (first, last), (last, last)];
@@ -108,7 +114,7 @@ impl Winding {
             }
             passed += length;
         }
-        part
+        part.measured()
     }
 
     #[must_use]
