@@ -7,6 +7,7 @@ mod clock_face;
 pub mod clock_room;
 mod disc;
 mod document;
+mod footprint;
 mod line;
 mod line_size;
 mod log;
@@ -21,6 +22,7 @@ mod tally;
 mod timeout;
 
 pub use cells::{CELL_HEIGHT, COLOURS, cell, cell_width, clock_cells, clock_corner, clock_text, clock_width};
+pub use footprint::with_footprints;
 pub use log::{LogGrid, LogWindow};
 pub use meters::clock_error;
 pub use parts::{duration, note, note_text};
@@ -28,7 +30,7 @@ pub use size::{CardSize, fitted, fitted_layout};
 pub use tally::Tally;
 pub use timeout::TimeoutRing;
 
-use super::layout::{Detail, Layout, Spot};
+use super::layout::{Detail, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
 use super::primitives::kind::{Kind, Sign};
@@ -54,7 +56,7 @@ const BADGE_SCALE: f64 = 0.75;
 /// The radius of the ring around a header's icon, and how much an icon shrinks to fit inside a ring.
 const RING: f64 = 9.0;
 const IN_RING: f64 = 0.7;
-/// The radius of the red disc behind a crashed node's cross, and the cross's scale, for an icon of scale 1.
+/// The radius of the disc behind a crashed node's cross or an hourglass, and the cross's scale, for an icon of scale 1.
 const CRASH_RADIUS: f64 = 10.5;
 const CRASH_SCALE: f64 = 0.8;
 /// On a crowded stage, a timeout is hidden while more than this share of it is left.
@@ -71,17 +73,15 @@ pub struct CardContext<'a> {
     /// What the card says about the node's disk, if it has stalled.
     pub stall: Option<&'static str>,
     pub fault: Option<&'static ByzantineFault>,
+    /// Whether a fault keeps the node waiting.
+    pub is_unserved: bool,
     /// The same card a moment earlier, so that changes can be highlighted.
     pub earlier: Option<&'a Card>,
     /// The time shown, in µs.
     pub time: f64,
     pub grid: &'a LogGrid,
-    /// Whether the names of a log's marks lie on the card's edge, for lack of room below it.
-    pub is_cramped: bool,
     /// The card's measurements among the others of its picture, which make the names in lines equally wide.
     pub size: Option<&'a CardSize>,
-    /// The layout into whose free room a long speech bubble can grow, and the areas that other cards have added to it.
-    pub surroundings: Option<(&'a Layout, &'a [Rect])>,
 }
 
 impl CardContext<'_> {
@@ -105,6 +105,8 @@ impl CardContext<'_> {
 pub struct CardDrawing {
     /// Where the card is on the stage.
     pub body: Rect,
+    /// The area on the stage that no part of the card leaves.
+    pub room: Rect,
     pub detail: Detail,
     /// The radius of the body's corners.
     pub corner: f64,
@@ -136,7 +138,8 @@ pub struct CardDrawing {
 impl CardDrawing {
     pub fn new(card: &Card, spot: &Spot, detail: Detail, cx: CardContext) -> Self {
         let tone = card_tone(cx.fault.map(|_| Tone::Byzantine).or(card.tone), cx.health);
-        let mut out = CardDrawing { body: spot.body, detail, corner: CORNER, tone, ..Self::default() };
+        let mut out =
+            CardDrawing { body: spot.body, room: spot.room, detail, corner: CORNER, tone, ..Self::default() };
         let room = spot.room.moved(spot.body.at * -1.0);
         match card.form {
             CardForm::Disc => disc::draw(&mut out, card, detail, cx),
@@ -229,6 +232,9 @@ impl CardDrawing {
         if cx.health == Health::Crashed {
             self.contents.circle(at, CRASH_RADIUS * scale, (Kind::Sign(Sign::Filled), "tone-bad"));
             self.contents.icon(data, at, CRASH_SCALE * scale, (Kind::Sign(Sign::Reversed), ""));
+        } else if data == icons::HOURGLASS {
+            self.contents.circle(at, CRASH_RADIUS * scale, (Kind::Unserved, ""));
+            self.contents.icon(data, at, scale / ICON_SCALE, (Kind::Ornament("hourglass"), ""));
         } else {
             let paint = if is_filled { Sign::Filled } else { Sign::Stroked };
             self.contents.icon(data, at, scale, (Kind::Sign(paint), ""));
@@ -300,14 +306,14 @@ impl CardDrawing {
                 parts::note(&mut self.contents, note, rect, true, cx.time);
             }
             Part::Tally(votes) => {
-                let tally = Tally::new(votes, rect.width + GAP);
+                let tally = Tally::new(votes, rect.width);
                 let used = Rect::around(rect.middle(), tally.width, rect.height);
                 tally.draw(&mut self.contents, Point::new(used.at.x, used.middle().y), cx.peers, true);
                 self.attachments.push(used.moved(self.body.at));
             }
             Part::Tags { tags, .. } => {
                 let below = Rect { height: height - PART_GAP, ..rect.moved(Point::new(0.0, PART_GAP)) };
-                let plates = parts::flow_tags(&mut self.contents, tags, below, true, cx);
+                let plates = parts::flow_tags(&mut self.contents, tags, below.widened(-HAIR), true, cx);
                 self.attachments.extend(plates.iter().map(|plate| plate.moved(self.body.at)));
             }
             other => parts::draw(self, other, None, rect, cx),
@@ -397,6 +403,7 @@ fn symbol(card: &Card, cx: CardContext) -> Option<(&'static str, bool)> {
         Health::Up if cx.stall.is_some() => Some((icons::STALLED_DISK, false)),
         Health::Paused => Some((icons::PAUSE, false)),
         Health::Up if cx.fault.is_some() => Some((icons::MASK, false)),
+        Health::Up if cx.is_unserved => Some((icons::HOURGLASS, true)),
         Health::Up => icons::outline(card.icon),
     }
 }
@@ -404,7 +411,7 @@ fn symbol(card: &Card, cx: CardContext) -> Option<(&'static str, bool)> {
 /// Whether the symbol says more than what kind of node this is.
 fn is_icon_news(card: &Card, cx: CardContext) -> bool {
     let is_notable = matches!(card.icon, Icon::Crown | Icon::Hand | Icon::Star | Icon::Tick);
-    is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some()
+    is_notable || cx.health != Health::Up || cx.stall.is_some() || cx.fault.is_some() || cx.is_unserved
 }
 
 /// Returns the card's status, with whatever has happened to its node.

@@ -1,7 +1,7 @@
 //! Clients, drawn as people with a speech bubble.
 
-use super::line_size::{SMALL_FIGURE, name_font};
-use super::size::{BUBBLE, PERSON_HEIGHT, is_low_person, shown_parts};
+use super::line_size::{SMALL_FIGURE, SMALL_MIDDLE, SMALL_SCALE, name_font};
+use super::size::{BUBBLE, FIGURE_MIDDLE, PERSON_HEIGHT, is_low_person, shown_parts};
 use super::{CardContext, CardDrawing, ICON_SCALE, bubble, clock_room};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
@@ -11,15 +11,13 @@ use crate::stage::primitives::shape::{Align, hue};
 use crate::stage::primitives::text::Font;
 use netsplit_sim::{Bubble, Card, CardForm, Health};
 
-/// The scale of the figure in a line.
-const SMALL_SCALE: f64 = 0.62;
-/// The distance from the top of the body to the middle of the figure.
-const FIGURE_MIDDLE: f64 = 18.5;
 /// Where the right one of the two others in a crowd stands, and their scale.
 const COMPANION: Point = Point::new(14.0, -3.0);
 const COMPANION_SCALE: f64 = 0.82;
 /// Where the sign of a crash or a fault is, from the middle of the figure.
-const SIGN: Point = Point::new(19.0, -11.0);
+const SIGN: Point = Point::new(19.0, -9.0);
+/// Where the hourglass of a small figure is.
+const SMALL_SIGN: Point = Point::new(9.0, -7.0);
 /// The radius of a timeout's ring, which is opposite that sign.
 const RING: f64 = 6.0;
 
@@ -35,18 +33,18 @@ pub fn draw(out: &mut CardDrawing, card: &Card, room: Rect, detail: Detail, cx: 
         draw_large(out, card, cx);
     }
     let below = Rect::new(room.at.x, outline.height + clock + HAIR, room.width, 0.0);
-    out.parts(card, shown_parts(card, detail), below, detail, cx);
+    out.parts(card, shown_parts(card, detail), below.widened(-GAP), detail, cx);
     out.footer(card, room, detail, cx);
     if let Some(words) = spoken(card, cx).filter(|_| detail < Detail::Header && !is_low) {
-        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room }, cx);
+        bubble::draw_above(out, words, Rect { height: BUBBLE, ..room });
     }
 }
 
 fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
     let middle = Point::new(out.outline().middle().x, FIGURE_MIDDLE);
-    figure(out, card, middle, 1.0);
+    figure(out, card, middle, 1.0, cx);
     out.place_timeout(card, middle + Point::new(-SIGN.x, SIGN.y), RING);
-    if cx.health != Health::Up || cx.fault.is_some() {
+    if cx.health != Health::Up || cx.fault.is_some() || cx.is_unserved {
         out.icon(card, middle + SIGN, ICON_SCALE, cx);
     }
     let name = Point::new(middle.x, PERSON_HEIGHT - PADDING);
@@ -55,10 +53,12 @@ fn draw_large(out: &mut CardDrawing, card: &Card, cx: CardContext) {
 
 /// Draws a person for a line, with the bubble in `beside`.
 pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardContext) {
-    let middle = Point::new((SMALL_FIGURE - HAIR) / 2.0, beside.middle().y);
-    figure(out, card, middle, SMALL_SCALE);
+    let middle = Point::new(SMALL_MIDDLE, beside.middle().y);
+    figure(out, card, middle, SMALL_SCALE, cx);
     if cx.health != Health::Up || cx.fault.is_some() {
         out.badge(card, middle, cx);
+    } else if cx.is_unserved {
+        out.icon(card, middle + SMALL_SIGN, SMALL_SCALE * ICON_SCALE, cx);
     }
     out.contents.text(
         &card.title,
@@ -68,12 +68,16 @@ pub fn draw_small(out: &mut CardDrawing, card: &Card, beside: Rect, cx: CardCont
         ("halo", ""),
     );
     if let Some(words) = spoken(card, cx).filter(|_| !card.is_silent) {
-        bubble::draw_beside(out, words, beside, cx);
+        bubble::draw_beside(out, words, beside);
     }
 }
 
-fn figure(out: &mut CardDrawing, card: &Card, middle: Point, scale: f64) {
+fn figure(out: &mut CardDrawing, card: &Card, middle: Point, scale: f64, cx: CardContext) {
     out.is_person = true;
+    // Unlike a server's colour, a person's doesn't stand for a role.
+    if cx.is_unserved {
+        out.tone = "tone-bad";
+    }
     out.ground.rect(out.outline(), out.corner, ("hit", ""));
     if card.form == CardForm::Crowd {
         for side in [-COMPANION.x, COMPANION.x] {

@@ -10,7 +10,7 @@ mod waiting;
 
 pub use super::figures::{DrawChart, draw_chart, has_lanes, is_chart};
 
-use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout};
+use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_layout, with_footprints};
 use super::content::look::Highlights;
 use super::content::picture::shows_clocks;
 use super::cuts::Cuts;
@@ -26,7 +26,7 @@ use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
 use clock_rows::ClockRows;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
+use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, NodeSet, PayloadContent, Picture};
 use waiting::with_waiting_time;
 
 /// What the reader is doing on the stage.
@@ -75,61 +75,40 @@ pub struct Drawing {
     pub labels: LabelHistory,
 }
 
-/// Draws the cards of a picture. `earlier` returns a card as it was a moment ago, and `time` is in µs.
-pub fn cards<'a>(
+/// What the cards of a run show beyond its picture.
+#[derive(Default)]
+pub struct Circumstances<'a> {
+    /// The picture as it was a moment ago.
+    earlier: Option<&'a Picture>,
+    unserved: NodeSet,
+    time_us: f64,
+    is_about_terms: bool,
+}
+
+pub fn cards(
     picture: &Picture,
     layout: &Layout,
     frame: &Frame,
     names: &[String],
-    earlier: &dyn Fn(usize) -> Option<&'a netsplit_sim::Card>,
-    time: f64,
-    is_about_terms: bool,
+    now: &Circumstances,
 ) -> Vec<Option<CardDrawing>> {
-    let grid = LogGrid::of(picture, is_about_terms);
+    let grid = LogGrid::of(picture, now.is_about_terms);
     let sizes = if layout.detail == Detail::Line { CardSize::all(&picture.cards) } else { Vec::new() };
-    let card = |nth: usize, card: &netsplit_sim::Card, attachments: &[Rect]| {
+    let card = |(nth, card): (usize, &netsplit_sim::Card)| {
         let cx = CardContext {
-            surroundings: Some((layout, attachments)),
-            earlier: earlier(nth),
+            earlier: now.earlier.and_then(|earlier| earlier.cards.get(nth)),
+            is_unserved: now.unserved.contains(nth.into()),
             size: sizes.get(nth),
-            ..context(nth, picture, frame, names, &grid, time)
+            ..context(nth, picture, frame, names, &grid, now.time_us)
         };
-        let spot = layout.spot(CardId(nth as u16))?;
-        let is_covered = |pill: &Rect| {
-            pill.bottom() > layout.size.1
-                || layout.shown().any(|(id, other)| id.index() != nth && other.body.overlaps(pill))
-        };
-        let draw = |card: &_, is_cramped| {
-            CardDrawing::new(card, spot, layout.detail, CardContext { is_cramped, ..cx })
-        };
-        let fits = |drawn: &CardDrawing| drawn.log.is_none() || !drawn.attachments.iter().any(is_covered);
-        let named = [false, true].into_iter().map(|is_cramped| draw(card, is_cramped)).find(fits);
-        named.or_else(|| Some(draw(&without_mark_labels(card), false)))
+        Some(CardDrawing::new(card, layout.spot(CardId(nth as u16))?, layout.detail, cx))
     };
-    let mut all = Vec::new();
-    let mut attachments = Vec::new();
-    for (nth, one) in picture.cards.iter().enumerate() {
-        let drawn: Option<CardDrawing> = card(nth, one, &attachments);
-        attachments.extend(drawn.iter().flat_map(|drawn| drawn.attachments.iter().copied()));
-        all.push(drawn);
-    }
-    all
+    picture.cards.iter().enumerate().map(card).collect()
 }
 
 /// Returns whether an example is about the terms in its logs, because it has given a state but no values.
 fn is_about_terms(moment: &Moment) -> bool {
     moment.world.is_state_given() && moment.world.given_writes().is_empty()
-}
-
-/// Returns a card whose log has unnamed marks, for when there is no room for names below it.
-fn without_mark_labels(card: &netsplit_sim::Card) -> netsplit_sim::Card {
-    let mut card = card.clone();
-    for part in &mut card.parts {
-        if let Part::Log(log) = part {
-            log.marks.iter_mut().for_each(|mark| mark.label.clear());
-        }
-    }
-    card
 }
 
 fn context<'a>(
@@ -149,12 +128,11 @@ fn context<'a>(
             .filter(|node| node.is_disk_stalled && node.health != Health::Crashed)
             .map(crate::describe::condition),
         fault: node.and_then(|node| node.fault),
+        is_unserved: false,
         earlier: None,
         time,
         grid,
-        is_cramped: false,
         size: None,
-        surroundings: None,
     }
 }
 
@@ -305,11 +283,15 @@ impl Stage<'_> {
         let frame = moment.frame;
         let time = moment.time_us;
         let earlier = subject::earlier_picture(self);
-        let earlier_card = |nth: usize| earlier.as_ref()?.cards.get(nth);
-        let names = moment.world.short_titles();
-        let cards = cards(picture, layout, frame, names, &earlier_card, time, is_about_terms(moment));
+        let now = Circumstances {
+            earlier: earlier.as_deref(),
+            unserved: casualties::unserved(self),
+            time_us: time,
+            is_about_terms: is_about_terms(moment),
+        };
+        let cards = cards(picture, layout, frame, moment.world.short_titles(), &now);
         let mut out = Drawing { cards, close_up: self.close_up(frame), labels, ..Drawing::default() };
-        self.show_waiting_times(&mut out.cards, frame);
+        self.show_waiting_times(&mut out.cards, frame, &now.unserved);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         let is_crowded = layout.is_crowded();
         for (nth, (card, drawn)) in picture.cards.iter().zip(&out.cards).enumerate() {
@@ -321,12 +303,13 @@ impl Stage<'_> {
         let buttons =
             self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
         out.solids.extend(buttons.map(|(_, button)| *button));
-        draw_around_cards(self, &mut out, painters);
+        let layout = &with_footprints(layout, &out.cards);
+        draw_around_cards(&Stage { layout, ..*self }, &mut out, painters);
         subject::mark_card(self, earlier.as_deref(), &mut out.cards);
         out
     }
 
-    fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame) {
+    fn show_waiting_times(&self, cards: &mut [Option<CardDrawing>], frame: &Frame, unserved: &NodeSet) {
         let Stage { moment, picture, layout, .. } = *self;
         let grid = LogGrid::default();
         for (id, spot) in layout.shown() {
@@ -335,10 +318,7 @@ impl Stage<'_> {
                 picture.cards.get(nth).and_then(|card| with_waiting_time(card, nth.into(), moment))
             {
                 let cx = context(nth, picture, frame, moment.world.short_titles(), &grid, moment.time_us);
-                cards[nth] = None;
-                let attachments: Vec<Rect> =
-                    cards.iter().flatten().flat_map(|it| it.attachments.iter().copied()).collect();
-                let cx = CardContext { surroundings: Some((layout, &attachments)), ..cx };
+                let cx = CardContext { is_unserved: unserved.contains(nth.into()), ..cx };
                 cards[nth] = Some(CardDrawing::new(&card, spot, layout.detail, cx));
             }
         }

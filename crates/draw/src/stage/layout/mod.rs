@@ -4,6 +4,7 @@
 //! by [`Layout::scale`].
 
 pub mod branches;
+pub mod footprint;
 pub mod lifelines;
 pub(super) mod ring_scale;
 pub mod tear;
@@ -11,7 +12,9 @@ pub mod tear;
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::measures::HAIR;
 use crate::numbers::{number, translate};
+use footprint::Solid;
 use netsplit_sim::{Axis, CardId, SortedMap};
+use std::borrow::Cow;
 use tear::Tear;
 
 /// The padding of a group at its sides and bottom, and the height of its label, in px.
@@ -74,8 +77,8 @@ pub struct Spot {
     pub room: Rect,
     /// The box or the person itself.
     pub body: Rect,
-    /// The outline at which lines end: the body, together with its queue.
-    pub port: Rect,
+    /// The part of the card at which links aim. It is covered whatever the card shows.
+    pub core: Rect,
     /// Whether the card is on the stage at all.
     pub is_shown: bool,
 }
@@ -91,7 +94,7 @@ impl Spot {
     }
 
     fn moved(self, by: Point) -> Spot {
-        Spot { room: self.room.moved(by), body: self.body.moved(by), port: self.port.moved(by), ..self }
+        Spot { room: self.room.moved(by), body: self.body.moved(by), core: self.core.moved(by), ..self }
     }
 }
 
@@ -152,12 +155,22 @@ pub struct Layout {
     pub ring: Vec<CardId>,
     /// The direction in which lines curve, if they do.
     pub flow: Option<Axis>,
+    /// The headings and the charts, which links go around. Only a fitted layout has them.
+    pub obstacles: Vec<Rect>,
+    /// What each card covers, once the cards have been drawn.
+    pub footprints: Vec<Vec<Solid>>,
 }
 
 impl Layout {
     /// Returns a card's spot, if the card is on the stage.
     pub fn spot(&self, card: impl Into<CardId>) -> Option<&Spot> {
         self.spots.get(card.into().index()).filter(|spot| spot.is_shown)
+    }
+
+    /// Returns what a card covers. Until the cards have been drawn, that is taken to be its body.
+    pub fn footprint(&self, card: CardId) -> Cow<'_, [Solid]> {
+        let body = || vec![Solid { area: self.spots[card.index()].body, corner: 0.0 }].into();
+        self.footprints.get(card.index()).map_or_else(body, |solids| Cow::Borrowed(&solids[..]))
     }
 
     pub fn shown(&self) -> impl Iterator<Item = (CardId, &Spot)> + Clone {
