@@ -35,6 +35,9 @@ pub struct Highlights {
     pub hidden: Vec<NodeId>,
     /// What the sentence below the stage is about.
     pub subject: Option<Subject>,
+    /// Whether the run plays at the automatic speed, with its sentence shown. Then only the subject's messages have
+    /// labels.
+    pub is_narrated: bool,
     /// Nodes that the lesson points at.
     pub pointed: Vec<NodeId>,
     /// The node that has made the reader's request, while that is under way.
