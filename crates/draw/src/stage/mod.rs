@@ -21,6 +21,7 @@ pub mod cuts;
 pub mod drawing;
 pub mod explain;
 mod figures;
+pub mod gaps;
 pub mod layout;
 pub mod messages;
 pub mod primitives;

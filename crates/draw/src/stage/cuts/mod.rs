@@ -2,13 +2,13 @@
 
 pub mod between_lanes;
 mod blocked_links;
-mod gaps;
 pub mod hand_drawn;
 mod headings;
 pub mod position;
 
 use super::card::fitted_layout;
 use super::content::sides::Sides;
+use super::gaps;
 use super::layout::Layout;
 use super::primitives::geometry::{Point, Rect, length, path, point_at};
 use super::primitives::kind::{Kind, LinkState};
