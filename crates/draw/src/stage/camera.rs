@@ -20,30 +20,28 @@ pub struct Camera {
     /// The layout that the cards are leaving, and the seconds since they set off.
     leaving: Option<(Layout, f64)>,
     labels: LabelHistory,
-    is_settling: bool,
 }
 
 impl Camera {
     pub fn new(viewport: Viewport) -> Self {
-        Camera { viewport, wanted: None, leaving: None, labels: LabelHistory::default(), is_settling: false }
+        Camera { viewport, wanted: None, leaving: None, labels: LabelHistory::default() }
     }
 
     /// Whether the next frame can differ from the latest one even if the run stands still.
     pub fn is_settling(&self) -> bool {
-        self.is_settling
+        self.gliding().is_some()
     }
 
     /// Draws a frame that comes `seconds` after the previous one.
     pub fn draw(&mut self, moment: &Moment, light: &Highlights, seconds: f64) -> Markup {
         let Viewport { size, insets, big } = self.viewport;
         if moment.frame.is_swarm() {
-            self.is_settling = false;
+            self.leaving = None;
             return swarm::figure::figure(moment, size, insets, big);
         }
         let picture = arranged_picture(moment, light);
         let layout = self.layout(LayoutRequest::of(moment, &picture, self.viewport, light), seconds);
-        let (mut drawing, cuts) = draw_in(&layout, &picture, moment, light, self.labels.clone());
-        self.is_settling = drawing.labels != self.labels || self.gliding().is_some();
+        let (mut drawing, cuts) = draw_in(&layout, &picture, moment, light, std::mem::take(&mut self.labels));
         self.labels = std::mem::take(&mut drawing.labels);
         drawing.dots.0.iter_mut().chain(&mut drawing.messages.0).for_each(move_as_one);
         assemble(&drawing, &cuts, &layout, moment, light)

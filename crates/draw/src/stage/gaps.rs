@@ -1,17 +1,76 @@
 //! Interrupts a line where it would strike through words.
 
 use crate::stage::primitives::geometry::{Point, Rect, path};
-use crate::stage::primitives::shape::Shapes;
+use crate::stage::primitives::kind::Kind;
+use crate::stage::primitives::shape::Shape;
+use crate::stage::route::Route;
 
-/// Returns the areas that lines leave free for the text in `shapes`.
-pub fn for_text(shapes: &Shapes) -> Vec<Rect> {
-    shapes.texts().iter().map(|text| text.bounds().inflated(3.0).widened(2.0)).collect()
+/// Leaves gaps for the `words` in every thin line among `shapes`.
+pub fn spare_words(shapes: &mut [Shape], words: &[Rect]) {
+    for shape in shapes.iter_mut().filter(|_| !words.is_empty()) {
+        match shape {
+            Shape::Group(attributes, inner) if attributes.iter().all(|(name, _)| *name != "transform") => {
+                spare_words(inner, words);
+            }
+            Shape::Path(data, (kind, _)) if is_thin(*kind) && !data.contains(['A', 'H', 'V', 'Z']) => {
+                let lines = polylines(data);
+                let pieces: Vec<Option<String>> = lines.iter().map(|line| interrupted(line, words)).collect();
+                if pieces.iter().any(Option::is_some) {
+                    let piece = |(line, piece): (&Vec<Point>, Option<String>)| {
+                        piece.unwrap_or_else(|| path(line, false))
+                    };
+                    // A relative last step only gives a vertical line a width.
+                    let last_step = data.find('l').map_or("", |at| &data[at..]);
+                    let rest: String = lines.iter().zip(pieces).map(piece).collect();
+                    *data = if rest.is_empty() { rest } else { rest + last_step };
+                }
+            }
+            _ => {}
+        }
+    }
+}
+
+fn is_thin(kind: Kind) -> bool {
+    matches!(
+        kind,
+        Kind::Link { .. }
+            | Kind::Stub(_)
+            | Kind::Seam
+            | Kind::Arrow(_)
+            | Kind::RingArrow(_)
+            | Kind::BlockedWay
+            | Kind::WantedKeyLine
+            | Kind::Curve
+            | Kind::Level
+            | Kind::Axis
+    )
+}
+
+/// Reads the lines and curves back from SVG path data, with a polyline for each place at which the path starts.
+pub fn polylines(data: &str) -> Vec<Vec<Point>> {
+    let mut lines: Vec<Vec<Point>> = Vec::new();
+    let is_command = |letter: char| letter.is_ascii_alphabetic();
+    for (command, rest) in data.matches(is_command).zip(data.split(is_command).skip(1)) {
+        let mut numbers = rest.split([' ', ',']).filter_map(|word| word.parse().ok());
+        let points = [(); 3].map(|()| Some(Point::new(numbers.next()?, numbers.next()?)));
+        match (command, points, lines.last_mut()) {
+            ("M", [Some(start), ..], _) => lines.push(vec![start]),
+            ("L", [Some(end), ..], Some(line)) => line.push(end),
+            ("C", [Some(first), Some(second), Some(end)], Some(line)) => {
+                line.extend(&Route::Curve([line[line.len() - 1], first, second, end]).points()[1..]);
+            }
+            ("Z", _, Some(line)) => line.push(line[0]),
+            _ => {}
+        }
+    }
+    lines
 }
 
 /// Returns the SVG path data of the parts of a line outside `gaps`, or `None` if that is all of it.
 pub fn interrupted(line: &[Point], gaps: &[Rect]) -> Option<String> {
     let bounds = line.iter().map(|at| Rect::around(*at, 1.0, 1.0)).reduce(Rect::union)?;
     let gaps: Vec<&Rect> = gaps.iter().filter(|gap| gap.overlaps(&bounds)).collect();
+    gaps.first()?;
     let mut points = vec![line[0]];
     for piece in line.windows(2) {
         let mut share = 0.0;

@@ -4,7 +4,7 @@
 //! 2. [`arrange`] decides where the cards go, with an island for each side. The result is a [`layout`].
 //! 3. [`route`] finds the way from one card to another, and how far along it a message is.
 //! 4. [`cuts`] draws the islands and the tear between them. It also reads a cut that the reader draws by hand.
-//! 5. [`messages`] places the messages in flight and their labels.
+//! 5. [`messages`] places the messages in flight. Like all labels, theirs claim their room from the [`space`].
 //! 6. [`drawing`] turns all of that into lists of shapes, which the page and the exports render.
 //!
 //! The steps share the [`primitives`]. [`card`] and `figures` measure and draw the parts of a picture, so both
@@ -27,5 +27,6 @@ pub mod messages;
 pub mod primitives;
 pub mod route;
 pub mod sites;
+pub mod space;
 pub mod static_figure;
 pub mod swarm;

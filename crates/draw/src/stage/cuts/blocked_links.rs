@@ -1,6 +1,6 @@
 //! The links that a gutter blocks. Each takes the route that it would have if it worked, so it points at its receiver.
 
-use super::{Cuts, gaps};
+use super::Cuts;
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, distance_to_segment, length};
 use crate::stage::primitives::kind::{Kind, Stub};
@@ -98,19 +98,16 @@ impl Cuts {
             return;
         }
         let links = self.recently_blocked(moment, layout);
-        let mut words = gaps::for_text(out);
-        words.extend(&self.headings);
-        let path = |route: &Route| gaps::interrupted(&route.points(), &words).unwrap_or_else(|| route.path());
         for BlockedLink { ends: (from, to), stub, continuation } in &links {
             let strong_share = (STRONG_LENGTH / length(&stub.points())).min(STRONG_SHARE_MAX);
             let [faint, strong] = stub.split(1.0 - strong_share);
-            out.path(path(&faint), (Kind::Stub(Stub::Start), ""));
-            out.path(path(&strong), (Kind::Stub(Stub::Stopped), ""));
+            out.path(faint.path(), (Kind::Stub(Stub::Start), ""));
+            out.path(strong.path(), (Kind::Stub(Stub::Stopped), ""));
             let is_way_back = |other: &BlockedLink| {
                 other.ends == (*to, *from) && other.stub.at(1.0).distance(stub.at(1.0)) < GAP
             };
             if !links.iter().any(is_way_back) {
-                out.path(path(continuation), (Kind::Stub(Stub::Beyond), ""));
+                out.path(continuation.path(), (Kind::Stub(Stub::Beyond), ""));
             }
             let tip = continuation.at(1.0);
             out.arrowhead(

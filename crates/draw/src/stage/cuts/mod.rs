@@ -84,8 +84,6 @@ pub struct Cuts {
     islands: Vec<Option<usize>>,
     /// The middle line of the gutter after each island but the last.
     gutters: Vec<[Point; 2]>,
-    /// The areas of the headings' words, which no line strikes through.
-    headings: Vec<Rect>,
     hosts: Vec<NodeId>,
     selected: Option<CutId>,
 }
@@ -124,7 +122,6 @@ impl Cuts {
             }
         }
         out.draw_strip(request, layout);
-        out.headings = gaps::for_text(&out.shapes);
         for (line, button) in
             out.lines.iter().zip(&out.buttons).filter(|(it, _)| !crosses_figures(it, layout))
         {
@@ -227,14 +224,13 @@ impl Cuts {
         blocking.filter_map(|line| line.crossing(route)).reduce(f64::min)
     }
 
-    /// Draws the straight borders and tears over the figures in `backdrop`, sparing their words.
+    /// Draws the straight borders and tears over the figures in `backdrop`.
     pub fn draw_borders(&self, backdrop: &mut Shapes, layout: &Layout) {
         for (line, button) in
             self.lines.iter().zip(&self.buttons).filter(|(it, _)| crosses_figures(it, layout))
         {
-            let mut gaps = gaps::for_text(backdrop);
             // Lanes show the cut themselves, as a part of their history.
-            gaps.extend(layout.lanes().map(|lanes| lanes.inflated(1.0)));
+            let mut gaps = Vec::from_iter(layout.lanes().map(|lanes| lanes.inflated(1.0)));
             gaps.extend(layout.strip.map(|strip| strip.inflated(PADDING)));
             backdrop.0.extend(seam(line, *button, &gaps, layout, self.selected).0);
         }

@@ -10,6 +10,7 @@ use crate::stage::primitives::kind::{ClockEntry, Kind};
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
 use crate::stage::primitives::shape::{Align, Shapes, hue};
 use crate::stage::primitives::text::Font;
+use crate::stage::space::{Claim, Space};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{Frame, Health, NodeId, Picture};
 use netsplit_text::t;
@@ -56,18 +57,16 @@ impl<'a> ClockRows<'a> {
         Some(row.moved(card.body.at))
     }
 
-    /// Draws a node's whole clock in a box near `body`, and returns the box. It keeps off everything in
-    /// the first list of `obstacles` that leaves it room, and gives up its names before it gives up on the last list.
-    /// Without any room, it is drawn only if the reader has selected the node.
+    /// Draws a node's whole clock in a box near `body`. The box keeps off the figures if it can, and otherwise gives up
+    /// its names. Without any room, it is drawn only if the reader has selected the node.
     pub fn draw_callout(
         &self,
-        out: &mut Shapes,
+        space: &mut Space,
         node: NodeId,
         body: Rect,
         layout: &Layout,
-        obstacles: [&[Rect]; 2],
         is_selected: bool,
-    ) -> Option<Rect> {
+    ) {
         let count = self.entries.nodes.len();
         let mut names: Vec<&str> = (0..count).map(|nth| self.name(nth)).collect();
         let widest = |names: &[&str]| names.iter().map(|name| Font::Small.width(name)).fold(0.0, f64::max);
@@ -83,11 +82,14 @@ impl<'a> ClockRows<'a> {
         let width = widest(&names).clamp(clock_room::ENTRY, NAME_MAX) + GAP;
         let named = Point::new(width, Font::Small.height() + clock_room::LINE);
         let bare = Point::new(clock_room::ENTRY, clock_room::LINE);
-        let [everything, words] = obstacles;
-        let Callout { place, step, columns } = [(named, everything), (named, words), (bare, words)]
+        let figures: Vec<Rect> = layout.figures.iter().map(|(_, area)| *area).collect();
+        let callout = [(named, &figures[..]), (named, &[]), (bare, &[])]
             .into_iter()
-            .find_map(|(step, obstacles)| Callout::in_free_place(count, step, body, layout, obstacles))
-            .or_else(|| is_selected.then(|| Callout::below(count, named, body, layout)))?;
+            .find_map(|(step, avoided)| Callout::in_free_place(count, step, body, layout, avoided, space))
+            .or_else(|| is_selected.then(|| Callout::below(count, named, body, layout, space)));
+        let Some(Callout { claim, step, columns }) = callout else { return };
+        let place = claim.area();
+        space.reserve([place]);
 
         let mut shapes = Shapes::default();
         shapes.rect(place, PADDING, (Kind::ClockCallout, ""));
@@ -108,8 +110,7 @@ impl<'a> ClockRows<'a> {
             let entry = Rect::new(cell.at.x, cell.bottom() - clock_room::LINE, step.x, clock_room::LINE);
             self.draw_entry(&mut shapes, node, nth, entry, &sources);
         }
-        out.group(self.attributes(node), shapes);
-        Some(place)
+        space.draw(claim, |out, _| out.group(self.attributes(node), shapes));
     }
 
     /// Returns a node's clock for screen readers, with a name before each entry.
@@ -154,37 +155,38 @@ impl<'a> ClockRows<'a> {
 
 /// The box of a callout, and the grid of its entries.
 struct Callout {
-    place: Rect,
+    claim: Claim,
     /// The size of an entry, with its name if it has one.
     step: Point,
     columns: usize,
 }
 
 impl Callout {
-    /// Returns the box for `count` entries that is nearest to `body` and covers no obstacle.
+    /// Returns the box for `count` entries that is nearest to `body` and outside the `avoided` areas.
     fn in_free_place(
         count: usize,
         step: Point,
         body: Rect,
         layout: &Layout,
-        obstacles: &[Rect],
+        avoided: &[Rect],
+        space: &mut Space,
     ) -> Option<Self> {
         let room = layout.bounds().inflated(-HAIR);
-        let is_free = |place: &Rect| !place.inflated(GAP).overlaps_any(obstacles);
         CALLOUT_LINES.into_iter().find_map(|lines| {
             let columns = count.div_ceil(lines).max(1);
+            let is_free = |place: &Rect| space.is_free(place.inflated(HAIR)) && !place.overlaps_any(avoided);
             let place = nearest_place(Self::size(count, step, columns), body.middle(), &room, is_free)?;
-            Some(Callout { place, step, columns })
+            Some(Callout { claim: space.claim([place])?, step, columns })
         })
     }
 
     /// Returns the lowest box for `count` entries, below `body` whatever is there.
-    fn below(count: usize, step: Point, body: Rect, layout: &Layout) -> Self {
+    fn below(count: usize, step: Point, body: Rect, layout: &Layout, space: &mut Space) -> Self {
         let room = layout.bounds().inflated(-HAIR);
         let columns = (((room.width - PADDING) / step.x) as usize).min(count).max(1);
         let (width, height) = Self::size(count, step, columns);
         let place = Rect::new(body.middle().x - width / 2.0, body.bottom() + GAP, width, height);
-        Callout { place: place.pushed_into(&room, 0.0), step, columns }
+        Callout { claim: space.pop_up(place.pushed_into(&room, 0.0)), step, columns }
     }
 
     fn size(count: usize, step: Point, columns: usize) -> (f64, f64) {

@@ -7,19 +7,14 @@ use crate::stage::content::clock_entries::ClockEntries;
 use crate::stage::content::picture::shows_clocks;
 use crate::stage::cuts::Cuts;
 use crate::stage::figures;
-use crate::stage::messages::in_flight::{self, Emphasis, Flight};
-use crate::stage::messages::tokens::{self, Placer, Wanted};
-use crate::stage::primitives::geometry::{Point, Rect};
-use crate::stage::primitives::measures::{GAP, HAIR, MARK, PADDING, SPACE};
-use crate::stage::primitives::shape::Text;
+use crate::stage::messages::in_flight::{self, Flight};
+use crate::stage::messages::tokens::{Message, Tokens};
+use crate::stage::primitives::measures::{GAP, MARK};
 use crate::stage::route::Route;
-use crate::stage::route::progress::is_quick;
-use netsplit_sim::{Figure, Health, MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
+use netsplit_sim::{MessageRecord, Micros, NodeId, Payload, PayloadContent, Tone};
 
 /// How far a duplicate keeps to the right of its original, in px.
 const DUPLICATE_ASIDE: f64 = 9.0;
-/// A name can be read only if its message is on the screen this many times longer than the quickest that is drawn.
-const READING_TIME: f64 = 2.0;
 /// A figure also draws messages that are this many times quicker, because its reader can't slow it down.
 const FIGURE_ALLOWANCE: f64 = 4.0;
 
@@ -33,11 +28,7 @@ pub fn draw(stage: &Stage, out: &mut Drawing, figure_flights: Option<Vec<Flight>
         out.links = links::draw(picture, layout, moment.frame, cuts, &flights, &traffic, light);
         flights
     });
-    if flights.is_empty() {
-        out.labels.update(moment, &[]);
-    } else {
-        stage.draw_tokens(out, &flights);
-    }
+    stage.draw_tokens(out, &flights);
 }
 
 /// Spreads the held messages on each way to a gutter evenly, oldest first, so that the reader can pick any of them.
@@ -51,15 +42,6 @@ fn line_up_held(flights: &mut [Flight], cuts: &Cuts) {
         flight.face.routine |= count(&ways[..nth]) > 0.0;
         flight.move_to(share);
     }
-}
-
-/// Returns rectangles that cover a line. A slanted one takes several, or they would cover far more than the line.
-fn cover(from: Point, to: Point) -> impl Iterator<Item = Rect> {
-    let slant = (to.x - from.x).abs().min((to.y - from.y).abs());
-    let pieces = (slant / SPACE) as u32 + 1;
-    let around =
-        move |nth: u32| Rect::around(from.towards(to, f64::from(nth) / f64::from(pieces)), HAIR, HAIR);
-    (0..pieces).map(move |nth| around(nth).union(around(nth + 1)))
 }
 
 fn has_log(node: NodeId, cards: &[Option<CardDrawing>]) -> bool {
@@ -78,32 +60,13 @@ impl Stage<'_> {
             if !flight.face.routine && has_log(flight.name.from, cards) {
                 flight.face.routine = flight.is_lost_again(self.moment);
             }
-            let [start, end] = self.slots(flight, cards).map(|slot| slot.map(|slot| slot.middle()));
             let joins_queue = self.payload(flight.number).is_some_and(|it| it.content == PayloadContent::Dot);
-            if start.or(end).is_some() && !flight.held {
-                flight.go_between(start, end);
-            } else if !joins_queue && !flight.ends_in_gutter(self.cuts) {
+            if !joins_queue && !flight.ends_in_gutter(self.cuts) {
                 flight.keep_off_the_ends();
             }
         }
         line_up_held(&mut flights, self.cuts);
         flights
-    }
-
-    /// Returns the places, on the stage, of a message's first cell in the logs of its sender and its receiver.
-    fn slots(&self, flight: &Flight, cards: &[Option<CardDrawing>]) -> [Option<Rect>; 2] {
-        // A cell leaves from its slot only if it lands in one, or it would needlessly cross its own log.
-        let lands = has_log(flight.name.to, cards) && !self.light.vector_clocks && !self.is_blocked(flight);
-        let index = match self.content(flight) {
-            PayloadContent::Cells(cells) if lands => cells.first().and_then(|cell| cell.index),
-            _ => None,
-        };
-        [flight.name.from, flight.name.to].map(|node| {
-            // A cell waits outside a paused node, because in a slot it would look stored.
-            let is_paused = self.moment.frame.nodes.get(node.index())?.health == Health::Paused;
-            let card = cards.get(node.index())?.as_ref().filter(|_| !is_paused)?;
-            Some(card.log?.slot(index?)?.moved(card.body.at))
-        })
     }
 
     fn is_blocked(&self, flight: &Flight) -> bool {
@@ -140,19 +103,24 @@ impl Stage<'_> {
             {
                 None
             }
-            content => content.or_else(|| self.words_of_twin(flight)),
+            content => content.or_else(|| self.content_of_twin(flight)),
         }
         .unwrap_or(&PayloadContent::Label)
     }
 
-    /// The simulator keeps no payload for a message that it will lose, so such a message borrows the words of
+    /// The simulator keeps no payload for a message that it will lose, so such a message borrows the content of
     /// another copy of the same broadcast.
-    fn words_of_twin(&self, flight: &Flight) -> Option<&PayloadContent> {
+    fn content_of_twin(&self, flight: &Flight) -> Option<&PayloadContent> {
         let trace = self.moment.trace;
         let lost = trace.message(flight.number).filter(|_| flight.is_lost())?;
         self.picture.payloads.iter().find_map(|(number, Payload { content, .. })| {
-            let other = matches!(content, PayloadContent::Text(_)).then(|| trace.message(*number))??;
-            (other.sent_by == lost.sent_by && other.label == lost.label).then_some(content)
+            let is_shown = match content {
+                PayloadContent::Cells(_) => !flight.face.routine,
+                _ => matches!(content, PayloadContent::Text(_)),
+            };
+            let other = trace.message(*number).filter(|_| is_shown)?;
+            (other.name.from == lost.name.from && other.sent == lost.sent && other.label == lost.label)
+                .then_some(content)
         })
     }
 
@@ -197,30 +165,21 @@ impl Stage<'_> {
         }
     }
 
-    fn wanted<'a>(
+    fn message<'a>(
         &'a self,
         flight: &'a Flight,
         cards: &[Option<CardDrawing>],
         clock_entries: Option<&ClockEntries>,
-    ) -> Wanted<'a> {
-        let [start, end] = self.slots(flight, cards);
+    ) -> Message<'a> {
         let log_of = |node: NodeId| cards.get(node.index())?.as_ref()?.log;
-        let reading_time = if self.light.is_figure { 1.0 } else { READING_TIME };
-        let is_fleeting = |message| is_quick(message, reading_time * self.moment.speed);
-        Wanted {
+        let log = log_of(flight.name.to).or(log_of(flight.name.from));
+        Message {
             flight,
             content: self.content(flight),
             clock: clock_entries.and_then(|entries| self.clock(flight, entries)),
-            slot: end.or(start).map(|slot| (slot.width, slot.height)),
-            has_only_terms: log_of(flight.name.to)
-                .or(log_of(flight.name.from))
-                .is_some_and(|log| log.has_only_terms),
-            is_pointed_at: self.is_chosen(flight),
-            is_waiting: self.is_waiting(flight),
-            is_chosen: self.is_chosen(flight) && !self.is_waiting(flight),
-            is_fleeting: self.moment.is_playing
-                && self.moment.trace.message(flight.number).is_some_and(is_fleeting),
+            has_only_terms: log.is_some_and(|log| log.has_only_terms),
             is_blocked: self.is_blocked(flight),
+            is_waiting: self.is_waiting(flight),
         }
     }
 
@@ -245,65 +204,26 @@ impl Stage<'_> {
     }
 
     fn draw_tokens(&self, out: &mut Drawing, flights: &[Flight]) {
-        let Stage { moment, attention, .. } = *self;
-        let entries = shows_clocks(moment, self.picture, self.light)
+        let Stage { moment, layout, light, attention, .. } = *self;
+        let entries = shows_clocks(moment, self.picture, light)
             .then(|| ClockEntries::new(self.picture, moment.names.short.len()));
         let shown =
             flights.iter().filter(|flight| self.is_chosen(flight) || !self.is_redundant(flight, flights));
-        let wanted: Vec<Wanted> =
-            shown.map(|flight| self.wanted(flight, &out.cards, entries.as_ref())).collect();
-        let is_clear = |it: &Wanted| {
-            let has_vector = it.clock.is_some() || matches!(it.content, PayloadContent::VectorClock(_));
-            it.is_chosen || has_vector || (moment.is_understood)(it.name())
-        };
-        let can_name = |it: &Wanted| !self.light.hides_labels && is_clear(it);
-        let (tokens, labelled) = self.placer(out).tokens(&wanted, &can_name);
-        out.labels.update(moment, &labelled);
-        let drawn = wanted.iter().map(|wanted| wanted.flight).zip(tokens);
-        // Where two labels cross, the subject's is on top.
-        let (subject, others): (Vec<_>, Vec<_>) =
-            drawn.partition(|(flight, _)| flight.emphasis == Emphasis::Subject);
-        for (flight, token) in others.into_iter().chain(subject) {
-            out.flights.push((flight.clone(), token.bounds));
-            let layer = if token.is_dot() { &mut out.dots } else { &mut out.messages };
-            let is_selected = attention.message == Some(flight.number);
-            let is_readers = self.light.own_messages.contains(&flight.number);
-            tokens::draw(layer, flight, token, moment.names.short, is_selected, is_readers);
-        }
-    }
-
-    fn placer<'a>(&'a self, out: &'a Drawing) -> Placer<'a> {
-        let headings = out.backdrop.texts().into_iter().chain(self.cuts.shapes.texts()).map(Text::bounds);
-        // Headings and titles need more air than the words in a card.
-        let mut texts: Vec<Rect> = headings.map(|bounds| bounds.inflated(GAP).widened(PADDING)).collect();
-        texts.extend(out.messages.texts().into_iter().map(|text| text.bounds().inflated(HAIR)));
+        let messages: Vec<Message> =
+            shown.map(|flight| self.message(flight, &out.cards, entries.as_ref())).collect();
         // By hand, it is the bar that gives way.
-        texts.extend(self.attention.bar.filter(|_| !self.moment.world.holds_messages()));
-        texts.extend(&self.cuts.buttons);
-        let mut obstacles = [&out.solids[..], &texts[..]].concat();
-        for card in out.cards.iter().flatten() {
-            for text in card.text_bounds().chain(card.tally) {
-                let airy = text.inflated(HAIR);
-                let is_enclosed = airy.moved(card.body.at * -1.0).inside((card.body.width, card.body.height));
-                obstacles.extend((!is_enclosed).then_some(airy));
-                texts.push(text);
-            }
+        if let Some(bar) = attention.bar.filter(|_| !moment.world.holds_messages()) {
+            out.space.pop_up(bar);
         }
-        for piece in self.cuts.lines.iter().flat_map(|cut| &cut.lines).flat_map(|line| line.windows(2)) {
-            obstacles.extend(cover(piece[0], piece[1]));
-        }
-        Placer {
-            stage: self.layout.bounds(),
-            solids: &out.solids,
-            obstacles,
-            texts,
-            is_understood: &*self.moment.is_understood,
-            labels: Vec::new(),
-            history: &out.labels,
-            time_us: self.moment.time_us,
-            is_still: !self.moment.is_playing,
-            has_channels: self.picture.figures.iter().any(|figure| matches!(figure, Figure::Channels(_))),
-            is_terse: self.layout.lanes().is_some() || self.layout.is_crowded() || self.attention.steps,
-        }
+        let tokens = Tokens {
+            messages: &messages,
+            moment,
+            light,
+            cuts: self.cuts,
+            selected: attention.message,
+            is_terse: layout.lanes().is_some() || layout.is_crowded(),
+            steps: attention.steps,
+        };
+        out.flights = tokens.draw(&mut out.space, &mut out.dots, &mut out.labels);
     }
 }

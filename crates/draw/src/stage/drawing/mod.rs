@@ -14,16 +14,17 @@ use super::card::{CardContext, CardDrawing, CardSize, LogGrid, fitted, fitted_la
 use super::content::look::Highlights;
 use super::content::picture::shows_clocks;
 use super::cuts::Cuts;
-use super::cuts::position::CutForm;
 use super::figures::causal_order::{self, Plan};
 use super::figures::groups;
 use super::figures::{self, FigureContext, sequence};
+use super::gaps::spare_words;
 use super::layout::{Detail, Layout};
 use super::messages::in_flight::Flight;
 use super::messages::tokens::LabelHistory;
 use super::primitives::geometry::{Point, Rect, cheapest};
 use super::primitives::shape::{Shapes, Text};
 use super::sites::{SiteDrawing, SiteHeading};
+use super::space::Space;
 use clock_rows::ClockRows;
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{CardId, Frame, Health, MessageRecord, NodeId, Part, PayloadContent, Picture};
@@ -53,25 +54,24 @@ pub struct Stage<'a> {
 }
 
 /// The stage at one instant. From back to front, the layers are the backdrop, links, dots, cuts, cards,
-/// timeouts and messages.
+/// timeouts and labels.
 #[derive(Default)]
 pub struct Drawing {
     /// Groups, figures and the lines of cuts.
     pub backdrop: Shapes,
     pub links: Shapes,
-    /// The messages that are only dots. They pass beneath the cards, so that they never hide a word.
+    /// The messages' dots. They pass beneath the cards and the labels, so that they never hide a word.
     pub dots: Shapes,
     /// Indexed like the picture's cards. `None` for those that aren't on the stage.
     pub cards: Vec<Option<CardDrawing>>,
     pub timeouts: Shapes,
-    /// The messages that show words or cells, and a vector clock's callout.
+    /// The sites' badges, and all that has claimed its room: the labels of messages and arrows, and a clock's callout.
     pub messages: Shapes,
     /// The selected node's full card, if the layout shows less than that.
     pub close_up: Option<CardDrawing>,
-    /// The messages in flight, each with the area in which it can be clicked.
+    /// The messages in flight, each where it is drawn, with the area of its label or else of its dot.
     pub flights: Vec<(Flight, Rect)>,
-    /// Cards and whatever else mustn't be covered.
-    pub solids: Vec<Rect>,
+    pub space: Space,
     pub sites: Vec<SiteHeading>,
     /// What the next frame needs to know about the messages' labels.
     pub labels: LabelHistory,
@@ -182,44 +182,86 @@ pub fn draw_sites(stage: &Stage, out: &mut Drawing) {
         out.backdrop.0[nth] = shape;
     }
     out.backdrop.0.extend(sites.beneath_cards.0);
-    out.solids.extend(sites.badges.texts().into_iter().map(Text::bounds));
-    out.solids.extend(sites.headings.iter().map(|heading| heading.area));
+    out.space.reserve(sites.badges.texts().into_iter().map(Text::bounds));
+    out.space.reserve(sites.headings.iter().map(|heading| heading.area));
     out.messages.0.extend(sites.badges.0);
     out.sites = sites.headings;
 }
 
-/// Draws everything but the cards: sites, figures, rings, cuts' lines, casualties, vector clocks and messages.
+/// Draws everything but the cards. What is drawn first gets its room first.
 fn draw_around_cards(stage: &Stage, out: &mut Drawing, painters: Painters) {
+    let Stage { moment, picture, layout, light, cuts, .. } = *stage;
+    casualties::mark(stage, &mut out.cards);
+    let clocks = shows_clocks(moment, picture, light).then(|| ClockRows::new(moment, picture, light));
+    if let Some(clocks) = &clocks {
+        draw_clock_rows(stage, clocks, out);
+    }
     if let Some(draw_sites) = painters.sites {
         draw_sites(stage, out);
     }
-    let flights = draw_backdrop(stage, out, painters);
-    stage.cuts.draw_borders(&mut out.backdrop, stage.layout);
+    reserve_cards_and_headings(stage, out);
+    let cx = FigureContext { moment, picture, layout, cards: &out.cards, cuts };
+    figures::draw(&mut out.backdrop, &mut out.space, cx, painters.charts);
+    let flights =
+        painters.lanes.and_then(|draw_lanes| draw_lanes(stage, out)).or_else(|| one_way_flights(stage));
+    groups::rings(&mut out.backdrop, &mut out.space, &light.rings, layout);
+    cuts.draw_borders(&mut out.backdrop, layout);
     // A figure that carries the messages draws their lines too.
     if flights.is_none() {
-        stage.cuts.draw_blocked_links(&mut out.backdrop, stage.moment, stage.layout);
+        cuts.draw_blocked_links(&mut out.backdrop, moment, layout);
     }
-    casualties::mark(stage, &mut out.cards);
-    if shows_clocks(stage.moment, stage.picture, stage.light) {
-        draw_clocks(stage, out);
+    if let Some(clocks) = &clocks {
+        draw_clock_callout(stage, clocks, out);
     }
     messages::draw(stage, out, flights);
+    spare_words(&mut out.backdrop.0, out.space.words());
+    spare_words(&mut out.links.0, out.space.words());
+    out.messages.0.extend(out.space.take_labels().0);
 }
 
-/// Fills the cards' rows. A selected node without one gets a callout. So does the first running node if no card has a
-/// row, or the switch would seem to do nothing.
-fn draw_clocks(stage: &Stage, out: &mut Drawing) {
-    let Stage { moment, picture, layout, light, attention, .. } = *stage;
-    let rows = ClockRows::new(moment, picture, light);
-    let nodes = || moment.frame.nodes.iter().map(|node| node.id);
-    for (node, card) in nodes().zip(&mut out.cards) {
+fn reserve_cards_and_headings(stage: &Stage, out: &mut Drawing) {
+    let Stage { layout, cuts, .. } = *stage;
+    for card in out.cards.iter().flatten().chain(&out.close_up) {
+        out.space.reserve(card.attachments.iter().copied().chain([card.body]).chain(card.tally));
+        let body = (!card.is_person).then_some(&card.body);
+        let is_shielded = |text: &&Text| {
+            card.attachments
+                .iter()
+                .chain(body)
+                .any(|ground| ground.distance_to(text.at + card.body.at) == 0.0)
+        };
+        let bare = card.texts().filter(|text| !is_shielded(text));
+        out.space.reserve_words(bare.map(|text| text.bounds().moved(card.body.at)));
+    }
+    let queued = layout
+        .shown()
+        .filter(|(id, _)| stage.picture.cards.get(id.index()).is_some_and(|it| it.queue.is_some()));
+    out.space.reserve(queued.map(|(_, spot)| spot.port));
+    out.space.reserve(cuts.buttons.iter().copied());
+    out.space.reserve_words_in(&out.backdrop);
+    out.space.reserve_words_in(&cuts.shapes);
+    // Lanes show a cut themselves, as a part of their history.
+    for line in cuts.lines.iter().filter(|_| layout.lanes().is_none()).flat_map(|cut| &cut.lines) {
+        line.windows(2).for_each(|piece| out.space.reserve_line(piece[0], piece[1]));
+    }
+}
+
+fn draw_clock_rows(stage: &Stage, rows: &ClockRows, out: &mut Drawing) {
+    for (node, card) in stage.moment.frame.nodes.iter().map(|node| node.id).zip(&mut out.cards) {
         let Some(card) = card else { continue };
         let row = rows.draw_row(node, card);
-        let close_up = out.close_up.as_mut().filter(|_| attention.node == Some(node));
+        let close_up = out.close_up.as_mut().filter(|_| stage.attention.node == Some(node));
         let row = close_up.and_then(|close_up| rows.draw_row(node, close_up)).or(row);
         card.spoken_clock = row.map(|_| rows.spoken(node));
-        out.solids.extend(row);
+        out.space.reserve(row);
     }
+}
+
+/// A selected node without a row gets a callout. So does the first running node if no card has a row, or the switch
+/// would seem to do nothing.
+fn draw_clock_callout(stage: &Stage, rows: &ClockRows, out: &mut Drawing) {
+    let Stage { moment, layout, light, attention, .. } = *stage;
+    let nodes = || moment.frame.nodes.iter().map(|node| node.id);
     let has_rows = out.cards.iter().flatten().any(|card| card.spoken_clock.is_some());
     let visible = || nodes().filter(|node| !has_rows && layout.spot(*node).is_some() && !light.dims(*node));
     let is_running = |node: &NodeId| moment.frame.nodes[node.index()].health != Health::Crashed;
@@ -227,31 +269,13 @@ fn draw_clocks(stage: &Stage, out: &mut Drawing) {
     else {
         return;
     };
-    let mut words = out.solids.clone();
-    words.extend(out.cards.iter().flatten().flat_map(CardDrawing::text_bounds));
-    words.extend(out.backdrop.texts().into_iter().chain(stage.cuts.shapes.texts()).map(Text::bounds));
-    let mut taken = words.clone();
-    taken.extend(layout.figures.iter().map(|(_, area)| area));
     if let Some(card) =
         out.cards.get_mut(node.index()).and_then(Option::as_mut).filter(|card| card.spoken_clock.is_none())
     {
         let body = out.close_up.as_ref().map_or(card.body, |close_up| close_up.body);
-        let is_selected = attention.node.is_some();
-        let callout = rows.draw_callout(&mut out.messages, node, body, layout, [&taken, &words], is_selected);
-        out.solids.extend(callout);
+        rows.draw_callout(&mut out.space, node, body, layout, attention.node.is_some());
         card.spoken_clock = Some(rows.spoken(node));
     }
-}
-
-/// Draws the figures. If messages travel inside one, also returns them.
-fn draw_backdrop(stage: &Stage, out: &mut Drawing, painters: Painters) -> Option<Vec<Flight>> {
-    let Stage { moment, picture, layout, light, cuts, .. } = *stage;
-    let cx = FigureContext { moment, picture, layout, cards: &out.cards, cuts };
-    figures::draw(&mut out.backdrop, cx, painters.charts);
-    let flights = painters.lanes.and_then(|draw_lanes| draw_lanes(stage, out));
-    // The bands of a diagram would hide the rings' labels.
-    groups::rings(&mut out.backdrop, &light.rings, layout);
-    flights.or_else(|| one_way_flights(stage))
 }
 
 /// Returns the messages, if a figure gives each direction a line of its own.
@@ -276,14 +300,15 @@ pub fn draw_lanes(stage: &Stage, out: &mut Drawing) -> Option<Vec<Flight>> {
     let Stage { moment, picture, layout, light, .. } = *stage;
     let chosen = stage.attention.node.or(light.pointed.first().copied());
     if let Some(steps) = sequence::Steps::new(moment, picture, layout, chosen) {
-        out.solids.extend(sequence::draw(&mut out.backdrop, &steps, &picture.cards, layout, stage.cuts));
+        let figure = layout.lane_figure.map(|index| ("data-figure", index.to_string()));
+        out.space.group(Vec::from_iter(figure), |space| {
+            sequence::draw(&mut out.backdrop, space, &steps, &picture.cards, layout);
+        });
         return Some(stage.flights(&|number, message| steps.route(number, message)));
     }
     let diagram = Plan::new(moment, picture, layout, stage.cuts, light.vector_clocks)?;
-    out.solids.extend(causal_order::draw(&mut out.backdrop, &diagram, picture, layout, light));
-    let mut flights = stage.flights(&|_, message| diagram.route(message));
-    causal_order::park_held_messages(&mut flights, &diagram, &out.solids);
-    Some(flights)
+    causal_order::draw(&mut out.backdrop, &mut out.space, &diagram, picture, layout, light);
+    Some(stage.flights(&|_, message| diagram.route(message)))
 }
 
 impl Stage<'_> {
@@ -310,7 +335,8 @@ impl Stage<'_> {
         let earlier_card = |nth: usize| earlier.as_ref()?.cards.get(nth);
         let names = moment.world.short_titles();
         let cards = cards(picture, layout, frame, names, &earlier_card, time, is_about_terms(moment));
-        let mut out = Drawing { cards, close_up: self.close_up(frame), labels, ..Drawing::default() };
+        let space = Space::new(layout.size);
+        let mut out = Drawing { cards, close_up: self.close_up(frame), space, labels, ..Drawing::default() };
         self.show_waiting_times(&mut out.cards, frame);
         groups::draw(&mut out.backdrop, &picture.groups, layout);
         let is_crowded = layout.is_crowded();
@@ -318,11 +344,6 @@ impl Stage<'_> {
             let Some(drawn) = drawn.as_ref().filter(|_| !light.dims(nth.into())) else { continue };
             drawn.draw_timeout(&mut out.timeouts, card, time, is_crowded);
         }
-        let cards = out.cards.iter().flatten().chain(&out.close_up);
-        out.solids = cards.flat_map(|card| card.attachments.iter().copied().chain([card.body])).collect();
-        let buttons =
-            self.cuts.lines.iter().zip(&self.cuts.buttons).filter(|(line, _)| line.form != CutForm::Links);
-        out.solids.extend(buttons.map(|(_, button)| *button));
         draw_around_cards(self, &mut out, painters);
         subject::mark_card(self, earlier.as_deref(), &mut out.cards);
         out
@@ -387,9 +408,7 @@ impl Drawing {
         /// Of two messages under the pointer, this favours the one whose middle is nearer.
         const TIE_BREAK: f64 = 0.001;
         let cost = |(flight, bounds): &&(Flight, Rect)| {
-            // Waiting messages share one point of their route, and are drawn around it.
-            let to_dot = if flight.held { f64::MAX } else { flight.message_dot.at.distance(at) };
-            let distance = bounds.distance_to(at).min(to_dot);
+            let distance = bounds.distance_to(at).min(flight.message_dot.at.distance(at));
             (distance <= reach).then(|| distance + TIE_BREAK * bounds.middle().distance(at))
         };
         cheapest(flights, cost).map(|(flight, _)| flight.number)

@@ -2,11 +2,11 @@
 
 use crate::stage::card::{CardDrawing, part_of};
 use crate::stage::drawing::{Drawing, Stage};
+use crate::stage::gaps::polylines;
 use crate::stage::primitives::geometry::{Point, Rect, distance_to_segment};
 use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{GAP, MARK, SPACE};
 use crate::stage::primitives::shape::{Shape, Style};
-use crate::stage::route::Route;
 use crate::stage::swarm::grid::Grid;
 use crate::stage::swarm::marks::swarm_messages;
 use netsplit_sim::{Card, CardId, MessageRole, Part};
@@ -136,14 +136,19 @@ pub fn of_cards<'a>(stage: &Stage<'a>, drawing: &'a Drawing) -> Vec<Mark<'a>> {
         }
     }
     network.read(&mut out, &cuts.marks.0);
-    let is_token =
-        |shape: &Shape| matches!(shape, Shape::Group(own, _) if attribute(own, "data-message").is_some());
-    for callout in drawing.messages.0.iter().filter(|shape| !is_token(shape)) {
-        network.read(&mut out, std::slice::from_ref(callout));
+    for shape in &drawing.messages.0 {
+        let attributes = if let Shape::Group(own, _) = shape { &own[..] } else { &[] };
+        if attribute(attributes, "data-message").is_none() {
+            let figure = attribute(attributes, "data-figure").and_then(|figure| figure.parse().ok());
+            Reader::new(figure.map_or(Layer::Network, Layer::Figure))
+                .read(&mut out, std::slice::from_ref(shape));
+        }
     }
     for (flight, bounds) in &drawing.flights {
         let kind = message_kind(flight.face.form, flight.message_dot.gone);
-        out.push(Mark::new(Layer::Message(flight.number), kind, *bounds));
+        let dot = Rect::around(flight.message_dot.at, MARK, MARK);
+        let areas = [*bounds].into_iter().chain((!dot.overlaps(bounds)).then_some(dot));
+        out.extend(areas.map(|area| Mark::new(Layer::Message(flight.number), kind, area)));
     }
     out
 }
@@ -244,7 +249,10 @@ impl<'a> Reader<'a> {
                 }
                 Shape::Path(data, _) if data.is_empty() => {}
                 Shape::Path(data, style) => {
-                    let (start, line) = read_path(data);
+                    let lines = polylines(data);
+                    let start = lines.last().map_or_default(|line| line[0]);
+                    let line: Vec<[Point; 2]> =
+                        lines.iter().flat_map(|it| it.array_windows().copied()).collect();
                     let corners = line.iter().flatten().map(|at| Rect::around(*at, 0.0, 0.0));
                     let area = corners.reduce(Rect::union).unwrap_or(Rect::around(start, MARK, MARK));
                     self.add(out, *style, area, &line);
@@ -306,33 +314,4 @@ impl<'a> Reader<'a> {
 
 fn numbers(text: &str) -> Vec<f64> {
     text.split([' ', ',', '(', ')']).filter_map(|word| word.parse().ok()).collect()
-}
-
-/// Returns the point at which a path last started, and the straight pieces of its lines and curves.
-fn read_path(data: &str) -> (Point, Vec<[Point; 2]>) {
-    let mut pieces = Vec::new();
-    let mut start = Point::default();
-    let mut pen = start;
-    let is_command = |letter: char| letter.is_ascii_alphabetic();
-    for (command, rest) in data.matches(is_command).zip(data.split(is_command).skip(1)) {
-        let points = match (command, &numbers(rest)[..]) {
-            ("M", &[x, y]) => {
-                start = Point::new(x, y);
-                pen = start;
-                continue;
-            }
-            ("L", &[x, y]) => vec![Point::new(x, y)],
-            ("C", &[x1, y1, x2, y2, x, y]) => {
-                let curve = Route::Curve([pen, Point::new(x1, y1), Point::new(x2, y2), Point::new(x, y)]);
-                Route::shares().skip(1).map(|share| curve.at(share)).collect()
-            }
-            ("Z", _) => vec![start],
-            _ => continue,
-        };
-        for point in points {
-            pieces.push([pen, point]);
-            pen = point;
-        }
-    }
-    (start, pieces)
 }

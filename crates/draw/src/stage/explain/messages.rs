@@ -4,6 +4,7 @@ use super::marks::Mark;
 use super::parts::cell_title;
 use super::words::{Context, Words};
 use crate::stage::card::duration;
+use crate::stage::messages::in_flight::{is_delayed, usual_delay_max};
 use crate::stage::primitives::kind::Kind;
 use netsplit_sim::{DeliveryStatus, LossReason, MessageRecord, PayloadContent};
 use netsplit_text::t;
@@ -22,6 +23,9 @@ pub fn explain(number: u64, mark: &Mark, cx: &Context) -> Option<Words> {
         }
         _ if message.is_held() => {
             t!("This message from {from} is held up, and hasn't reached {to} yet.", from, to)
+        }
+        _ if is_delayed(message, usual_delay_max(moment)) => {
+            t!("Dashes mark a delayed message, and {from} sent this one to {to} {time} ago.", from, to, time)
         }
         Some(PayloadContent::Cells(cells)) if let Some(first) = cells.first() => {
             let cargo = if first.text.is_empty() { cell_title(first) } else { first.text.clone() };

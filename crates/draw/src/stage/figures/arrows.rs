@@ -4,10 +4,11 @@ use crate::stage::cuts::Cuts;
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::kind::{Arrow, Kind};
-use crate::stage::primitives::measures::{GAP, HAIR, PADDING};
-use crate::stage::primitives::shape::{Shapes, ink, tone_class, tone_or_grey};
+use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SMALL_CORNER, SPACE};
+use crate::stage::primitives::shape::{Shapes, Style, ink, tone_class, tone_or_grey};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
+use crate::stage::space::Space;
 use netsplit_sim::{LabelledArrow, Note, Tone};
 
 /// How far each of two opposite arrows keeps to its right, in px.
@@ -27,7 +28,7 @@ const GREY_HEAD: f64 = 7.0;
 const WING: f64 = 0.42;
 const PILL_HEIGHT: f64 = 19.0;
 
-pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &Cuts) {
+pub fn draw(out: &mut Shapes, space: &mut Space, arrows: &[LabelledArrow], layout: &Layout, cuts: &Cuts) {
     // An arrow from before a cut mustn't look as if it got through.
     let line = |out: &mut Shapes, route: &Route, told: &LabelledArrow| {
         if cuts.blocks(told.from, told.to) {
@@ -43,28 +44,19 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
         let is_blocked = cuts.are_apart(*from, *to) && cuts.blocks(*from, *to);
         let Some(route) = Route::between(layout, *from, *to).filter(|_| !is_blocked) else { continue };
         match (&told.barrier, arrows.iter().find(|back| (back.from, back.to) == (*to, *from))) {
-            (Some(words), _) => stuck(out, &route, label, words, layout),
+            (Some(words), _) => stuck(out, space, &route, label, words, layout),
             // Two cards that have told each other the same share one line and one label.
             (_, Some(back)) if back.label == *label && from > to => line(out, &route, told),
             (_, Some(back)) if back.label != *label => routes.push((route.aside(KEEP_RIGHT), told)),
             _ => routes.push((route, told)),
         }
     }
-    let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    taken.extend(cuts.buttons.iter().map(|place| place.inflated(GAP)));
-    taken.extend(layout.islands.iter().map(|island| island.heading));
-    let mut labels = Shapes::default();
     for (route, told @ LabelledArrow { label: note, is_filled, .. }) in &routes {
         line(out, route, told);
         if note.text.is_empty() {
             continue;
         }
         let areas = LABEL_PLACES.map(|share| pill_area(&note.text, route.at(share)));
-        let is_free = |area: &&Rect| {
-            area.inside(layout.size)
-                && !area.overlaps_any(&taken)
-                && !cuts.lines.iter().any(|cut| cut.runs_through(**area))
-        };
         // On a crossing, a label could belong to either arrow.
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);
@@ -73,17 +65,15 @@ pub fn draw(out: &mut Shapes, arrows: &[LabelledArrow], layout: &Layout, cuts: &
                     .all(|nth| area.distance_to(other.at(f64::from(nth) / f64::from(SAMPLES))) > PADDING)
             })
         };
-        let free = || areas.iter().filter(is_free);
-        if let Some(area) = free().find(is_clear).or_else(|| free().next()) {
-            plate(&mut labels, std::slice::from_ref(&note.text), *area, note.tone, *is_filled);
-            taken.push(*area);
+        if let Some(claim) = space.claim(areas.iter().filter(is_clear).chain(&areas).copied()) {
+            let lines = std::slice::from_ref(&note.text);
+            space.draw(claim, |out, area| plate(out, lines, area, note.tone, *is_filled));
         }
     }
-    out.group(Vec::new(), labels);
 }
 
 /// Draws a message that waits in front of a barrier, with `words` beside it.
-fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &Layout) {
+fn stuck(out: &mut Shapes, space: &mut Space, route: &Route, label: &Note, words: &str, layout: &Layout) {
     let from = route.at(0.0);
     let to = route.at(1.0);
     let way = (to - from).unit();
@@ -95,7 +85,8 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     let parked = size.moved(way * (length - reach - 6.0));
     out.line(from, parked.middle(), (Kind::Arrow(Arrow::Plain), ""));
     barrier(out, at, to, label.tone);
-    pill(out, &label.text, parked, label.tone);
+    let places = [0.0, 1.0, -1.0, 2.0, -2.0].map(|steps| parked.moved(way.turned() * (steps * SPACE)));
+    claim_pill(space, &label.text, places, label.tone);
     let lines = Font::SmallBold.two_whole_lines(words, WORDS_WIDTH);
     let area = plate_area(&lines, parked.middle());
     let outwards = parked.middle() - layout.ellipse.middle();
@@ -105,17 +96,9 @@ fn stuck(out: &mut Shapes, route: &Route, label: &Note, words: &str, layout: &La
     } else {
         Point::new(f64::midpoint(parked.width, area.width).copysign(outwards.x), -6.0)
     };
-    let is_free = |area: &Rect| {
-        let other_figures =
-            layout.figures.iter().map(|(_, area)| area).filter(|figure| !figure.overlaps(&layout.ellipse));
-        let headings = layout.islands.iter().map(|island| &island.heading);
-        let mut taken = layout.shown().map(|(_, spot)| &spot.body).chain(other_figures).chain(headings);
-        area.inside(layout.size) && !taken.any(|other| area.inflated(-GAP).overlaps(other))
-    };
-    let places = [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by));
-    if let Some(area) = places.into_iter().find(is_free) {
-        out.lines(&lines, area.middle(), Font::SmallBold, ink(label.tone, ""));
-    }
+    let places =
+        [aside, aside - Point::new(0.0, 18.0), aside * -1.0].map(|by| area.moved(by + aside.unit() * HAIR));
+    claim_words(space, &lines, places, Font::SmallBold, ink(label.tone, ""));
 }
 
 /// Draws a barrier at `at`, and the blocked way from there to `to`.
@@ -144,6 +127,31 @@ pub fn pill_area(text: &str, at: Point) -> Rect {
 
 pub fn pill(out: &mut Shapes, text: &str, area: Rect, tone: Option<Tone>) {
     plate(out, &[text.to_owned()], area, tone, false);
+}
+
+/// Draws a pill in the first of `places` that is free, and returns whether one was.
+pub fn claim_pill(
+    space: &mut Space,
+    text: &str,
+    places: impl IntoIterator<Item = Rect>,
+    tone: Option<Tone>,
+) -> bool {
+    space.claim(places).map(|claim| space.draw(claim, |out, area| pill(out, text, area, tone))).is_some()
+}
+
+/// Like [`claim_pill`], for words without an outline.
+pub fn claim_words(
+    space: &mut Space,
+    lines: &[String],
+    places: impl IntoIterator<Item = Rect>,
+    font: Font,
+    style: Style,
+) {
+    let Some(claim) = space.claim(places) else { return };
+    space.draw(claim, |out, area| {
+        out.rect(area, SMALL_CORNER, (Kind::Ornament("backing"), ""));
+        out.lines(lines, area.middle(), font, style);
+    });
 }
 
 /// Like [`pill_area`], for a label of several lines.

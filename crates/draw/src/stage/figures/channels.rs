@@ -9,6 +9,7 @@ use crate::stage::primitives::measures::GAP;
 use crate::stage::primitives::shape::{Shapes, tone_or_grey};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
+use crate::stage::space::Space;
 use netsplit_sim::{CardId, LabelledArrow, MessageRecord};
 
 /// How far a channel runs from the middle of its pair, in px.
@@ -71,13 +72,11 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
     Some(Route::Straight(start, end - (end - start).unit() * ARROWHEAD))
 }
 
-pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
+pub fn draw(out: &mut Shapes, space: &mut Space, channels: &[LabelledArrow], cx: FigureContext) {
     let FigureContext { layout, moment, cuts, .. } = cx;
-    let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    taken.extend(cuts.shapes.texts().iter().map(|text| text.bounds()).chain(cuts.buttons.iter().copied()));
     let mut idle = Shapes::default();
     let mut busy = Shapes::default();
-    let mut trays = Shapes::default();
+    let mut hooks = Shapes::default();
     let flights = moment.messages_in_flight(0);
     let lanes: Vec<_> =
         channels.iter().filter_map(|it| Some((it, lane(layout, it.from, it.to, LANE, LANE)?))).collect();
@@ -129,18 +128,17 @@ pub fn draw(out: &mut Shapes, channels: &[LabelledArrow], cx: FigureContext) {
         let is_free = |(_, area): &(Point, Rect)| {
             let is_clear =
                 |other: &Route| Route::shares().all(|share| area.distance_to(other.at(share)) > GAP);
-            area.inflated(2.0).inside(layout.size)
-                && !area.inflated(2.0).overlaps_any(&taken)
+            space.is_free(*area)
                 && (*is_filled || lanes.iter().all(|(_, (other, _))| other == route || is_clear(other)))
         };
         let Some((hook, area)) = places.find(is_free) else { continue };
+        let Some(claim) = space.claim([area]) else { continue };
         let tone = tone_or_grey(label.tone);
-        trays.line(hook, area.middle(), (Kind::HookLine, tone));
-        trays.rect(Rect::around(hook, HOOK, HOOK), HOOK / 2.0, (Kind::Hook, tone));
-        plate(&mut trays, &lines, area, label.tone, *is_filled);
-        taken.push(area);
+        hooks.line(hook, area.middle(), (Kind::HookLine, tone));
+        hooks.rect(Rect::around(hook, HOOK, HOOK), HOOK / 2.0, (Kind::Hook, tone));
+        space.draw(claim, |out, area| plate(out, &lines, area, label.tone, *is_filled));
     }
     out.group(vec![("opacity", "0.3".to_owned())], idle);
     out.group(Vec::new(), busy);
-    out.group(Vec::new(), trays);
+    out.group(Vec::new(), hooks);
 }

@@ -25,9 +25,10 @@ use super::layout::{Extent, Layout};
 use super::primitives::geometry::Rect;
 use super::primitives::shape::Shapes;
 use super::route::Route;
+use super::space::Space;
 use crate::breakpoints::PHONE_MAX;
 use netsplit_engine::moment::Moment;
-use netsplit_sim::{Figure, MessageRecord, Picture};
+use netsplit_sim::{Figure, MessageRecord, Picture, sorted_indices};
 use netsplit_text::{t, tr};
 
 /// On a phone, a chart makes do with this share of its usual least height, so that the cards can keep their subjects.
@@ -98,7 +99,7 @@ pub struct FigureContext<'a> {
 }
 
 /// The type of [`draw_chart`].
-pub type DrawChart = fn(&mut Shapes, &Figure, Rect, FigureContext);
+pub type DrawChart = fn(&mut Shapes, &mut Space, &Figure, Rect, FigureContext);
 
 /// Whether [`draw_chart`] draws a figure. The others are either small, or have lanes.
 pub fn is_chart(figure: &Figure) -> bool {
@@ -110,8 +111,15 @@ pub fn has_lanes(figure: &Figure) -> bool {
     matches!(figure, Figure::CausalOrder { .. } | Figure::Sequence(_))
 }
 
-pub fn draw(out: &mut Shapes, cx: FigureContext, draw_chart: Option<DrawChart>) {
-    for (nth, &(index, rect)) in cx.layout.figures.iter().enumerate() {
+pub fn draw(out: &mut Shapes, space: &mut Space, cx: FigureContext, draw_chart: Option<DrawChart>) {
+    // Arrows go last, because their labels claim what the other figures leave.
+    let has_labels = |(index, _): &(u16, Rect)| {
+        let figure = cx.picture.figures.get(usize::from(*index));
+        u64::from(matches!(figure, Some(Figure::Arrows(_) | Figure::Channels(_) | Figure::Stairs { .. })))
+    };
+    for nth in sorted_indices(cx.layout.figures.iter().map(has_labels)) {
+        let (index, rect) = cx.layout.figures[nth];
+        let name = ("data-figure", index.to_string());
         let Some(figure) = cx.picture.figures.get(usize::from(index)) else { continue };
         let mut shapes = Shapes::default();
         match (figure, draw_chart) {
@@ -124,17 +132,20 @@ pub fn draw(out: &mut Shapes, cx: FigureContext, draw_chart: Option<DrawChart>) 
             {
                 continue;
             }
-            (_, Some(draw_chart)) => draw_chart(&mut shapes, figure, rect, cx),
+            (_, Some(draw_chart)) => {
+                space.group(vec![name.clone()], |space| draw_chart(&mut shapes, space, figure, rect, cx));
+            }
             (_, None) => continue,
         }
         let mut attributes = accessible_name(figure);
-        attributes.push(("data-figure", index.to_string()));
+        attributes.push(name);
+        space.reserve_words_in(&shapes);
         out.group(attributes, shapes);
     }
 }
 
 /// Draws one of the figures that only a few labs have.
-pub fn draw_chart(out: &mut Shapes, figure: &Figure, rect: Rect, cx: FigureContext) {
+pub fn draw_chart(out: &mut Shapes, space: &mut Space, figure: &Figure, rect: Rect, cx: FigureContext) {
     match figure {
         Figure::History(bars) => history::draw(out, bars, rect, cx),
         Figure::Chain { captions, cells } => chain::draw(out, captions, cells, rect),
@@ -145,9 +156,9 @@ pub fn draw_chart(out: &mut Shapes, figure: &Figure, rect: Rect, cx: FigureConte
             block_tree::draw(out, tree, [contents, remarks], rivals.as_ref(), rect, cx);
         }
         Figure::StateTree(tree) => state_tree::draw(out, tree, rect, cx.layout),
-        Figure::Arrows(told) => arrows::draw(out, told, cx.layout, cx.cuts),
-        Figure::Channels(all) => channels::draw(out, all, cx),
-        Figure::Stairs { since } => stairs::draw(out, *since, cx),
+        Figure::Arrows(told) => arrows::draw(out, space, told, cx.layout, cx.cuts),
+        Figure::Channels(all) => channels::draw(out, space, all, cx),
+        Figure::Stairs { since } => stairs::draw(out, space, *since, cx),
         Figure::Plot(curves) => plot::draw(out, curves, rect, cx.moment.time_us),
         Figure::Intervals(chart) => intervals::draw(out, chart, rect),
         Figure::Waterfall(spans) => waterfall::draw(out, spans, rect, cx),

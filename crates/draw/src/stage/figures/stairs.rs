@@ -3,7 +3,7 @@
 //! in the order of sending.
 
 use super::FigureContext;
-use super::arrows::{arrow, pill, pill_area};
+use super::arrows::{arrow, claim_pill, pill_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, path};
 use crate::stage::primitives::kind::{Arrow, Kind};
@@ -11,6 +11,7 @@ use crate::stage::primitives::measures::{HAIR, PADDING, SPACE};
 use crate::stage::primitives::shape::{Shapes, tone_class};
 use crate::stage::route::Route;
 use crate::stage::route::progress::is_shown;
+use crate::stage::space::Space;
 use netsplit_sim::{
     DeliveryStatus, MessageRecord, MessageRole, Micros, NodeId, first_index_where, float_sort_key,
     sorted_indices,
@@ -40,11 +41,9 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
     Some(Route::Curve([start, start.towards(corner, BEND), end.towards(corner, BEND), end]))
 }
 
-pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
+pub fn draw(out: &mut Shapes, space: &mut Space, since: Micros, cx: FigureContext) {
     let FigureContext { moment, layout, .. } = cx;
-    let mut taken: Vec<Rect> = layout.shown().map(|(_, spot)| spot.body).collect();
-    steps(out, &taken);
-    taken.extend(&cx.cuts.buttons);
+    steps(out, &layout.shown().map(|(_, spot)| spot.body).collect::<Vec<_>>());
     routine_paths(out, cx);
     let time = moment.time_us;
     let events = moment.when.events;
@@ -56,7 +55,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
     sendings.dedup();
     let mut labelled = None;
     let mut count = 0;
-    let mut labels = Shapes::default();
+    let mut crosses = Shapes::default();
     for message in arrows {
         let tone = message.style.tone;
         let Some(route) = route(layout, message) else { continue };
@@ -76,7 +75,7 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
         let tip = route.at(1.0);
         if is_lost {
             out.path(route.path(), (Kind::Arrow(Arrow::TonedPending), tone_class(tone)));
-            labels.cross(tip + (route.at(0.98) - tip).unit() * 7.0, 1.0);
+            crosses.cross(tip + (route.at(0.98) - tip).unit() * 7.0, 1.0);
         } else {
             arrow(out, &route, Some(tone), true);
         }
@@ -87,22 +86,19 @@ pub fn draw(out: &mut Shapes, since: Micros, cx: FigureContext) {
             _ => message.label.to_string(),
         };
         let area = |(share, right): (f64, f64)| {
-            pill_area(&text, route.at(share) + Point::new(right, 0.0)).pushed_inside(layout.size, 1.0)
+            pill_area(&text, route.at(share) + Point::new(right, 0.0)).pushed_inside(layout.size, HAIR)
         };
-        let is_free =
-            |area: &Rect| area.distance_to(tip) > SPACE && !area.inflated(HAIR).overlaps_any(&taken);
         // Rising arrows to one card meet early, so a label near their end could belong to any of them.
         let places = LABEL_PLACES.into_iter().skip(usize::from(tip.y < route.at(0.0).y));
         // Further to the right of a reply run the requests.
         let places = places.filter(|(_, right)| *right < SPACE || message.style.form == MessageRole::Request);
-        if let Some(area) = places.map(area).find(is_free) {
-            pill(&mut labels, &text, area, Some(tone));
+        if claim_pill(space, &text, places.map(area).filter(|area| area.distance_to(tip) > SPACE), Some(tone))
+        {
             labelled = nth;
             count += 1;
-            taken.push(area);
         }
     }
-    out.group(Vec::new(), labels);
+    out.group(Vec::new(), crosses);
 }
 
 /// A heartbeat leaves no arrow, but it needs a path while it travels.

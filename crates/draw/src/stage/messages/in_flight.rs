@@ -1,13 +1,12 @@
 //! The messages in flight at a given instant, and the traffic on links whose messages are too fast to follow.
 
 use crate::stage::cuts::Cuts;
-use crate::stage::primitives::geometry::Point;
 use crate::stage::primitives::measures::MARK;
-use crate::stage::route::progress::{MessageDot, is_quick, is_shown, linger_max, message_dot, stepped};
-use crate::stage::route::{APPROACH, Route};
+use crate::stage::route::Route;
+use crate::stage::route::progress::{MessageDot, is_quick, is_shown, linger_max, message_dot};
 use netsplit_engine::moment::Moment;
 use netsplit_sim::{
-    DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
+    DelayRule, DeliveryStatus, LossReason, MessageId, MessageRecord, MessageStyle, Micros, NodeId, SortedMap,
     first_index_where,
 };
 
@@ -31,6 +30,7 @@ pub enum Emphasis {
 }
 
 #[derive(Clone, Debug, PartialEq)]
+#[expect(clippy::struct_excessive_bools, reason = "these facts are independent")]
 pub struct Flight {
     /// The message's number in the trace.
     pub number: u64,
@@ -50,8 +50,9 @@ pub struct Flight {
     pub has_own_line: bool,
     /// When the message arrives, unless it is lost.
     pub due: Micros,
-    /// The fraction of the time until then that has passed.
-    pub progress: f64,
+    pub is_delayed: bool,
+    /// When the message was sent, and when it gets to `last_share`, in µs.
+    pub span_us: (f64, f64),
     /// The fraction of its route at which a cut stops the message, or else 1.
     pub last_share: f64,
     pub route: Route,
@@ -98,21 +99,6 @@ impl Flight {
         let first = share(MARK / 2.0, 0.0);
         let last = 1.0 - share(arrowhead + MARK / 2.0, 1.0 - END_SHARE);
         self.move_to(self.message_dot.share.clamp(first, last));
-    }
-
-    /// Makes the message start and end at places inside the cards. It crosses the cards quickly, because a cell that
-    /// lingered over a log would seem to be in the wrong slot.
-    pub fn go_between(&mut self, start: Option<Point>, end: Option<Point>) {
-        let passed = self.message_dot.share;
-        let leaves = start.map_or(0.0, |_| APPROACH);
-        let enters = end.map_or(1.0, |_| 1.0 - APPROACH);
-        self.move_to(((passed - leaves) / (enters - leaves)).clamp(0.0, 1.0));
-        let edge = self.message_dot.at;
-        self.message_dot.at = match (start, end) {
-            (Some(start), _) if passed < leaves => start.towards(edge, passed / APPROACH),
-            (_, Some(end)) if passed > enters => edge.towards(end, (passed - enters) / APPROACH),
-            _ => edge,
-        };
     }
 
     /// Moves a waiting message up to its cut, so that later ones queue behind it, in their channel's order.
@@ -163,6 +149,7 @@ pub fn flights(
     }
     let time = moment.time_us;
     let events = moment.when.events;
+    let usual = usual_delay_max(moment);
     let flight = |(number, message): (u64, &MessageRecord)| {
         if !is_shown(message, time, events) || is_quick(message, factor) {
             return None;
@@ -176,8 +163,7 @@ pub fn flights(
             () => cuts.stop(name.from, name.to, &route),
         };
         let held = message.is_held() || moment.world.holds_messages();
-        let duration = message.due.saturating_sub(message.sent).max(1) as f64;
-        let progress = if held { 0.0 } else { (time - message.sent as f64) / duration };
+        let stops = if crossing.is_some() { message.ends } else { message.due };
         Some(Flight {
             number,
             name,
@@ -187,7 +173,8 @@ pub fn flights(
             fate: message.fate,
             held,
             due: message.due,
-            progress: if steps && !held { stepped(progress) } else { progress },
+            is_delayed: is_delayed(message, usual),
+            span_us: (message.sent as f64, stops as f64),
             last_share: crossing.unwrap_or(1.0),
             dim: false,
             emphasis: Emphasis::Usual,
@@ -197,6 +184,17 @@ pub fn flights(
         })
     };
     moment.messages_in_flight(linger_max(moment)).into_iter().filter_map(flight).take(DRAWN).collect()
+}
+
+/// Returns the longest that a message takes unless something delays it, in µs.
+pub fn usual_delay_max(moment: &Moment) -> Micros {
+    let network = moment.world.network();
+    let rules = network.distances.iter().chain(&network.usual);
+    rules.map(DelayRule::longest_likely).fold(network.config.delay_max, Micros::max)
+}
+
+pub fn is_delayed(message: &MessageRecord, usual_delay_max: Micros) -> bool {
+    !message.is_held() && message.due.saturating_sub(message.sent) > usual_delay_max
 }
 
 /// Measures each link's traffic, counting only messages that are too fast to draw.

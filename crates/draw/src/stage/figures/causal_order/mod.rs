@@ -9,64 +9,29 @@ pub use plan::Plan;
 use super::partitions::{self, Partition};
 use crate::stage::content::look::Highlights;
 use crate::stage::layout::Layout;
-use crate::stage::messages::in_flight::Flight;
-use crate::stage::primitives::geometry::{Point, Rect, cheapest};
+use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::kind::{Arrow, Kind, Lifeline};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
 use crate::stage::route::progress::{is_shown, message_dot};
+use crate::stage::space::Space;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, Health, LossReason, MessageRecord, NodeId, Part, Picture,
 };
 use netsplit_text::t;
 
-/// How far from its arrow a held message can wait and still touch it, in px.
-const WAITING_OFFSETS: [Point; 5] = [
-    Point::new(0.0, 0.0),
-    Point::new(30.0, -11.0),
-    Point::new(-30.0, -11.0),
-    Point::new(30.0, 11.0),
-    Point::new(-30.0, 11.0),
-];
 /// How far from every lane a message that is lost on its way ends, in px.
 const LANE_CLEARANCE: f64 = 18.0;
 
-/// Moves each held message to a place on its arrow, near its sending, where it hides as little as possible.
-pub fn park_held_messages(flights: &mut [Flight], plan: &Plan, solids: &[Rect]) {
-    let is_held = |number| plan.moment.trace.message(number).is_some_and(MessageRecord::is_held);
-    let mut taken = solids.to_vec();
-    let sent = plan.events.iter().flat_map(|placed| plan.moment.trace.messages_sent_by(placed.number));
-    let arrows: Vec<_> = sent.filter_map(|(number, it)| Some((number, plan.route(it)?.points()))).collect();
-    for flight in flights.iter_mut().filter(|flight| is_held(flight.number)) {
-        let route = flight.route;
-        let area = |(share, aside): (f64, Point)| Rect::around(route.at(share) + aside, 70.0, 26.0);
-        let cost = |place: &(f64, Point)| {
-            let area = area(*place);
-            // On another message's arrow, it would seem to be that message.
-            let crossed =
-                arrows.iter().filter(|(other, line)| *other != flight.number && area.is_crossed_by(line));
-            let hidden: f64 = taken.iter().map(|solid| area.shared(solid)).sum();
-            Some(900.0 * crossed.count() as f64 + hidden + 200.0 * place.0 + 2.0 * place.1.length())
-        };
-        let places = (6..36).flat_map(|nth| WAITING_OFFSETS.map(|aside| (f64::from(nth) / 40.0, aside)));
-        let Some(place) = cheapest(places, cost) else { continue };
-        // The token stays on its flight's route, whereas the arrow has been drawn already.
-        flight.route = Route::Straight(route.at(0.0) + place.1, route.at(1.0) + place.1);
-        flight.message_dot.share = place.0;
-        flight.message_dot.at = area(place).middle();
-        taken.push(area(place));
-    }
-}
-
-/// Draws the diagram, and returns the areas that the words of messages must not cover.
 pub fn draw(
     out: &mut Shapes,
+    space: &mut Space,
     plan: &Plan,
     picture: &Picture,
     layout: &Layout,
     light: &Highlights,
-) -> Vec<Rect> {
+) {
     let latest = plan.events.iter().rfind(|placed| placed.event.kind != EventKind::Start);
     // The simulator's clocks tell the truth even if the nodes' own clocks are broken.
     let is_past = |event: &EventRecord| {
@@ -107,8 +72,9 @@ pub fn draw(
     if let Some(latest) = latest.filter(|_| light.pointed.is_empty()) {
         labels::remarks(&mut shapes, plan, latest, layout, &mut taken);
     }
+    space.reserve(taken);
+    space.reserve_words_in(&shapes);
     out.group(vec![("class", "space-time".to_owned())], shapes);
-    taken
 }
 
 /// Draws the lanes, and returns the area of the word that says which way time flows.

@@ -8,16 +8,16 @@ mod votes;
 pub use steps::Steps;
 
 use super::partitions::{self, Partition};
-use crate::stage::cuts::Cuts;
-use crate::stage::figures::arrows::{arrow, pill, pill_area, plate_area};
+use crate::stage::figures::arrows::{arrow, claim_pill, claim_words, pill_area, plate_area};
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::kind::{Arrow, Kind, Lifeline};
-use crate::stage::primitives::measures::{GAP, PADDING, SMALL_CORNER, SPACE};
-use crate::stage::primitives::shape::{Align, Shapes, ink, tone_or_grey};
+use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SPACE};
+use crate::stage::primitives::shape::{Shapes, ink, tone_or_grey};
 use crate::stage::primitives::text::Font;
 use crate::stage::route::Route;
 use crate::stage::route::progress::{is_shown, message_dot};
+use crate::stage::space::Space;
 use netsplit_sim::{Card, DeliveryStatus, Health, LossReason, MessageRecord, NodeId, Note, Tone};
 use netsplit_text::t;
 use steps::{Content, Step};
@@ -39,10 +39,10 @@ const CROSS_IN_BAND: f64 = 0.7;
 const CROSS: f64 = 1.1;
 const NOTE_RADIUS: f64 = 5.0;
 
-/// Words on the diagram, which lie above its lines and never cover each other.
+/// The labels and the marks on the diagram, which lie above its lines.
 struct Words<'a> {
     shapes: Shapes,
-    taken: Vec<Rect>,
+    space: &'a mut Space,
     layout: &'a Layout,
     /// The area of the tally, at whose edge the arrows of votes end.
     tally: Option<Rect>,
@@ -51,40 +51,26 @@ struct Words<'a> {
 }
 
 impl Words<'_> {
-    /// Takes the first of `areas` that is free.
-    fn take(&mut self, areas: &[Rect]) -> Option<Rect> {
-        let is_free = |area: &Rect| {
-            area.inside(self.layout.size)
-                && !area.overlaps_any(&self.taken)
-                && !self.layout.shown().any(|(_, spot)| area.overlaps(&spot.room))
-        };
-        let area = areas.iter().copied().find(is_free)?;
-        self.taken.push(area);
-        Some(area)
-    }
-
     /// Writes a note near a point, at the first of the offsets that is free. They count in halves of its size.
     fn write(&mut self, note: &Note, near: Point, offsets: &[(f64, f64)]) {
         let width = Font::SmallBold.width(&note.text) + GAP;
         let height = Font::SmallBold.height();
         let area = |(x, y): &(f64, f64)| {
             let offset = Point::new(x * (width / 2.0 + PADDING), y * (height / 2.0 + PADDING));
-            Rect::around(near + offset, width, height).pushed_inside(self.layout.size, 1.0)
+            Rect::around(near + offset, width, height).pushed_inside(self.layout.size, HAIR)
         };
-        if let Some(area) = self.take(&offsets.iter().map(area).collect::<Vec<_>>()) {
-            self.shapes.rect(area, SMALL_CORNER, (Kind::Ornament("backing"), ""));
-            self.shapes.text(&note.text, area.middle(), Align::Middle, Font::SmallBold, ink(note.tone, ""));
-        }
+        let lines = std::slice::from_ref(&note.text);
+        claim_words(self.space, lines, offsets.iter().map(area), Font::SmallBold, ink(note.tone, ""));
     }
 }
 
-/// Draws the diagram, and returns the areas that the words of messages must not cover.
-pub fn draw(out: &mut Shapes, steps: &Steps, cards: &[Card], layout: &Layout, cuts: &Cuts) -> Vec<Rect> {
+pub fn draw(out: &mut Shapes, space: &mut Space, steps: &Steps, cards: &[Card], layout: &Layout) {
     let mut lines = Shapes::default();
     let mut shapes = Shapes::default();
     let tally = votes::draw_tally(&mut shapes, steps, cards);
-    let mut words = Words { shapes, taken: Vec::from_iter(tally), layout, tally, has_named_mark: false };
-    words.taken.extend(&cuts.buttons);
+    space.reserve(tally);
+    space.reserve_words_in(&shapes);
+    let mut words = Words { shapes, space, layout, tally, has_named_mark: false };
     if steps.has_bands() {
         bands(&mut lines, &mut words, steps);
     }
@@ -123,13 +109,10 @@ pub fn draw(out: &mut Shapes, steps: &Steps, cards: &[Card], layout: &Layout, cu
         let time = t!("time");
         let offset = if steps.lanes.is_tall { (-24.0, -8.0) } else { (-16.0, -13.0) };
         let area = Rect::around(end + Point::new(offset.0, offset.1), Font::Small.width(time), 14.0);
-        if words.take(&[area]).is_some() {
-            lines.text(time, area.middle(), Align::Middle, Font::Small, ("muted halo", ""));
-        }
+        claim_words(words.space, &[time.to_owned()], [area], Font::Small, ("muted", ""));
     }
     out.group(vec![("class", "sequence".to_owned())], lines);
     out.group(Vec::new(), words.shapes);
-    words.taken
 }
 
 /// Draws a node's lane, which is dashed while the node is down.
@@ -179,7 +162,8 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         let room = Rect { height: top - 2.0 - area.at.y, ..area };
         if lines.iter().all(fits) && Font::SmallBold.height() * lines.len() as f64 <= room.height {
             out.lines(&lines, room.middle(), font, ("", ""));
-            words.taken.push(room);
+            let size = Point::new(font.widest(&lines), font.height() * lines.len() as f64);
+            words.space.reserve_words([Rect::around(room.middle(), size.x, size.y)]);
         }
         let caption =
             steps.inbox(first).filter(|_| !steps.bypasses_inbox(nth)).map_or("", |inbox| &inbox.caption);
@@ -189,14 +173,13 @@ fn bands(out: &mut Shapes, words: &mut Words, steps: &Steps) {
         }
     }
     // Below low cards, a caption would reach into the next figure.
-    words.taken.extend(words.layout.figures.iter().map(|(_, area)| *area).filter(|area| area.at.y > bottom));
+    words.space.reserve(words.layout.figures.iter().map(|(_, area)| *area).filter(|area| area.at.y > bottom));
     for (caption, area) in captions.into_iter().rev().filter(|(caption, _)| !caption.is_empty()) {
         let lines = Font::Small.two_lines(caption, area.width.max(CAPTION_MIN));
         let place = plate_area(&lines, Point::new(area.middle().x, bottom + SPACE + PADDING));
         let place = place.moved(Point::new((steps.lanes.span.1 - place.right()).min(0.0), 0.0));
-        if let Some(place) = words.take(&[place.pushed_inside(words.layout.size, 0.0)]) {
-            out.lines(&lines, place.middle(), Font::Small, ("toned", "tone-follow"));
-        }
+        let place = place.pushed_inside(words.layout.size, HAIR);
+        claim_words(words.space, &lines, [place], Font::Small, ("toned", "tone-follow"));
     }
 }
 
@@ -245,11 +228,9 @@ fn message(
             let tip = tally.map_or(end, |area| area.exit(end, (from - end).unit()));
             arrow(out, &Route::Straight(from, tip), tone.or(inbox.map(|_| Tone::Follow)), has_arrived);
         }
-        if let Some((_, label)) = marked.filter(|_| has_arrived && inbox.is_some() && !words.has_named_mark)
-            && let Some(area) = words.take(&[pill_area(label, from.towards(end, 0.25))])
-        {
-            pill(&mut words.shapes, label, area, tone);
-            words.has_named_mark = true;
+        if let Some((_, label)) = marked.filter(|_| has_arrived && inbox.is_some() && !words.has_named_mark) {
+            words.has_named_mark =
+                claim_pill(words.space, label, [pill_area(label, from.towards(end, 0.25))], tone);
         }
     }
     // Until the message's token has gone, the token says what it is.
@@ -272,9 +253,7 @@ fn message(
         // In the middle, the label would hide where the arrow crosses the cut.
         places.rotate_right(2);
     }
-    if let Some(area) = words.take(&places) {
-        pill(&mut words.shapes, &label, area, tone);
-    }
+    claim_pill(words.space, &label, places, tone);
 }
 
 /// Marks on a node's lane what the node did.
