@@ -28,7 +28,7 @@ const DOCKED: &str = "data-docked";
 /// Returns the anchor of a bar that stands beside this area of the picture. The bar is HTML, so it is in CSS pixels.
 pub fn anchor_at(around: Rect, props: &StageProps, drawing: &Drawing, stage: &Stage) -> Anchor {
     let layout = stage.layout;
-    let solids = drawing.solids.iter().copied().chain(tables_and_charts(stage));
+    let solids = drawing.space.solids().iter().copied().chain(tables_and_charts(stage));
     let waiting = drawing.flights.iter().filter(|(flight, _)| flight.held).map(|(_, bounds)| *bounds);
     let walls = solids.chain(waiting).map(|solid| layout.on_screen(&solid)).collect();
     Anchor {

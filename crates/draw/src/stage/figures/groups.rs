@@ -1,5 +1,6 @@
 //! Draws labelled regions: a picture's groups, and the sets of nodes that a lesson points out.
 
+use super::arrows::claim_words;
 use crate::stage::content::look::NodeRing;
 use crate::stage::layout::{GROUP_LABEL_HEIGHT, GROUP_PADDING, Layout};
 use crate::stage::primitives::geometry::{Point, Rect, nearest_place, path};
@@ -7,6 +8,7 @@ use crate::stage::primitives::kind::Kind;
 use crate::stage::primitives::measures::{HAIR, LARGE_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, ink, side_class, tone_class};
 use crate::stage::primitives::text::Font;
+use crate::stage::space::Space;
 use netsplit_sim::{Axis, Group, NodeId, NodeSet};
 
 /// The distance from a region's left edge to its heading, in px.
@@ -110,7 +112,7 @@ fn patches(members: &NodeSet, rect: Rect, layout: &Layout) -> Vec<Rect> {
 }
 
 /// Draws a band around and between the nodes of each ring. The colours mix where two rings share a node.
-pub fn rings(out: &mut Shapes, rings: &[NodeRing], layout: &Layout) {
+pub fn rings(out: &mut Shapes, space: &mut Space, rings: &[NodeRing], layout: &Layout) {
     for (nth, (nodes, label)) in rings.iter().enumerate() {
         let bodies: Vec<Rect> =
             nodes.iter().filter_map(|node| layout.spot(*node)).map(|spot| spot.body).collect();
@@ -122,14 +124,9 @@ pub fn rings(out: &mut Shapes, rings: &[NodeRing], layout: &Layout) {
             band.rect(body.inflated(7.0 + 5.0 * nth as f64), 14.0, (Kind::NodeRing, ""));
         }
         out.group(vec![("class", format!("ring {}", side_class(nth)))], band);
-        let taken = out.texts().into_iter().map(crate::stage::primitives::shape::Text::bounds);
-        let taken: Vec<Rect> = taken.chain(layout.shown().map(|(_, spot)| spot.room.inflated(4.0))).collect();
-        let is_free = |place: &Rect| !place.overlaps_any(&taken);
         let near = if let [a, b, ..] = middles[..] { a.towards(b, 0.5) } else { last.middle() };
-        if let Some(place) =
-            nearest_place((Font::SmallBold.width(label), 16.0), near, &layout.bounds(), is_free)
-        {
-            out.text(label, place.middle(), Align::Middle, Font::SmallBold, ("sided halo", side_class(nth)));
-        }
+        let size = (Font::SmallBold.width(label) + 2.0 * HAIR, 16.0);
+        let place = nearest_place(size, near, &layout.bounds(), |place| space.is_free(place.inflated(HAIR)));
+        claim_words(space, std::slice::from_ref(label), place, Font::SmallBold, ("sided", side_class(nth)));
     }
 }
