@@ -168,7 +168,7 @@ pageTest(
     assert.doesNotMatch(await description(), /n1, 0, n2, 2, n3, 0/);
     await button(page, "Vector clocks").click();
     await eventually("n2's card shows its clock", async () => /n1, 0, n2, 2, n3, 0/.test(await description()));
-    assert.deepEqual(await page.locator('[data-message][data-from="n2"][data-to="n1"] [data-carried-clock] text').allTextContents(), ["0", "2", "0"]);
+    assert.deepEqual(await page.locator('[data-message][data-from="n2"] [data-carried-clock] text').allTextContents(), ["0", "2", "0"]);
     for (const name of ["n1", "n2"]) await node(page, name).press("Enter");
     await page.locator('[data-comparison="concurrent"]').getByText("n1's latest event and n2's latest event are concurrent.").waitFor();
     assert.deepEqual(await page.locator("[data-comparison] [data-entry]").allTextContents(), ["n1 1 > 0", "n2 0 < 2", "n3 0 = 0"]);

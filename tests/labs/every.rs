@@ -30,7 +30,10 @@ macro_rules! common_tests {
         tests_from! { watching, $id:
             shipping sentences_stay_true_until_they_have_been_read,
             shipping the_opening_tells_each_milestone_when_it_first_occurs,
-            shipping the_subject_is_marked_and_no_label_flickers,
+            shipping the_subject_is_marked,
+        }
+        tests_from! { overlaps, $id:
+            shipping labels_are_calm_and_cover_nothing_through_a_kill_and_a_split,
         }
         tests_from! { animation, $id:
             shipping the_openings_animation_shows_its_stills,

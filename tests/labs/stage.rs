@@ -358,7 +358,7 @@ pub fn cut(player: &mut Player, is_inside: impl Fn(u16) -> bool) {
 }
 
 #[test]
-fn the_copies_of_a_broadcast_are_named_and_keep_off_their_arrowheads() {
+fn a_broadcast_has_one_label_and_its_copies_keep_off_their_arrowheads() {
     let mut player = raft(&[]);
     let layout = layout(&player, SIZES[0]);
     let mut most_named = 0;
@@ -370,10 +370,12 @@ fn the_copies_of_a_broadcast_are_named_and_keep_off_their_arrowheads() {
             requests().all(|(flight, _)| flight.message_dot.at.distance(flight.route.at(1.0)) > 15.0),
             "at {ms} ms"
         );
-        most_named =
-            most_named.max(requests().filter(|(_, bounds)| bounds.width > 2.0 * bounds.height).count());
+        for sender in (0..5).map(NodeId) {
+            let own = requests().filter(|(flight, _)| flight.name.from == sender);
+            most_named = most_named.max(own.filter(|(_, bounds)| bounds.width > 2.0 * bounds.height).count());
+        }
     }
-    assert!(most_named >= 3, "{most_named}");
+    assert_eq!(most_named, 1);
 }
 
 #[test]

@@ -11,7 +11,7 @@ use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_draw::stage::route::Route;
 use netsplit_engine::player::{Player, StepSize};
 use netsplit_kit::script::cut;
-use netsplit_sim::{MS, NodeId};
+use netsplit_sim::{Input, MS, NodeId};
 use netsplit_test_kit::live::{a_while, at_opening, wait};
 use netsplit_test_support::effort::effort;
 use netsplit_test_support::runs::lab;
@@ -37,14 +37,14 @@ fn for_instants(size: (f64, f64), mut check: impl FnMut(&Drawing, &Layout, &str)
     }
 }
 
-/// Returns the shapes of a message.
+/// Returns the shapes of a message's dot and of its label.
 fn token(drawing: &Drawing, flight: &Flight) -> Shapes {
     let attribute = ("data-message", flight.number.to_string());
     let own = |shape: &Shape| match shape {
-        Shape::Group(attributes, shapes) if attributes.contains(&attribute) => Some(Shapes(shapes.clone())),
+        Shape::Group(attributes, shapes) if attributes.contains(&attribute) => Some(shapes.clone()),
         _ => None,
     };
-    drawing.dots.0.iter().chain(&drawing.messages.0).find_map(own).expect("every flight is drawn")
+    Shapes(drawing.dots.0.iter().chain(&drawing.messages.0).filter_map(own).flatten().collect())
 }
 
 /// Reads the straight and the curved lines back from their path data.
@@ -140,6 +140,32 @@ fn one_heartbeat_of_a_broadcast_is_labelled() {
         drawing.messages.texts().iter().filter(|text| text.text == "heartbeat").count()
     };
     assert_eq!((0..30).map(count).max(), Some(1));
+}
+
+#[test]
+fn a_delayed_message_is_marked_with_and_without_its_label() {
+    let mut player = idle_raft();
+    let message = loop {
+        match player.moment().messages_in_flight(0).last() {
+            Some((_, message)) if message.due > player.current_instant().at + MS => break message.name,
+            _ => {}
+        }
+        wait(&mut player, MS);
+    };
+    player.act(&Input::Postpone(message, 50 * MS)).expect("it is in flight");
+    wait(&mut player, 30 * MS);
+    let marks = |light: &Highlights| {
+        let (drawing, _) = draw(&player, &layout(&player, SIZES[0]), light);
+        let delayed: Vec<_> = drawing.flights.iter().filter(|(flight, _)| flight.is_delayed).collect();
+        assert!(matches!(delayed[..], [(flight, _)] if flight.name == message), "{delayed:?}");
+        token(&drawing, &delayed[0].0)
+    };
+    assert!(marks(&Highlights::default()).texts().iter().any(|it| it.text.ends_with("delayed")));
+    let dot = marks(&Highlights { hides_labels: true, ..Highlights::default() });
+    assert!(
+        matches!(dot.0[..], [_, Shape::Circle(.., (kind, _))] if kind.class() == "delay-ring"),
+        "{dot:?}"
+    );
 }
 
 #[test]

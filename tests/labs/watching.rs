@@ -7,14 +7,12 @@ use netsplit_draw::stage::content::picture::staged;
 use netsplit_draw::stage::cuts::Cuts;
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::messages::tokens::LabelHistory;
-use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::{Player, StopReason, WORDS_PER_SECOND};
 use netsplit_sim::{Glyph, Health, NodeId, StoryRecord};
 use netsplit_test_kit::status::{Dice, random_fault};
 use netsplit_test_support::effort::{effort, first_seed};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const FRAMES_PER_SECOND: u32 = 20;
 
@@ -135,7 +133,7 @@ pub fn the_opening_tells_each_milestone_when_it_first_occurs(lab: &'static Lab) 
 }
 
 /// Draws a frame as the page does.
-pub fn next_frame(player: &Player, layout: &Layout, labels: LabelHistory) -> Drawing {
+fn next_frame(player: &Player, layout: &Layout) -> Drawing {
     let moment = player.moment();
     let light = Highlights { subject: player.subject(), ..Highlights::default() };
     let picture = staged(&moment);
@@ -148,20 +146,10 @@ pub fn next_frame(player: &Player, layout: &Layout, labels: LabelHistory) -> Dra
         light: &light,
         attention: Attention::default(),
     };
-    stage.draw_after(labels)
+    stage.draw()
 }
 
-/// Returns the messages that show words or cells, each with its texts.
-fn labels(drawing: &Drawing) -> impl Iterator<Item = (u64, Vec<String>)> {
-    drawing.messages.0.iter().filter_map(|shape| {
-        let Shape::Group(attributes, shapes) = shape else { return None };
-        let (_, number) = attributes.iter().find(|(name, _)| *name == "data-message")?;
-        let texts = Shapes(shapes.clone()).texts().iter().map(|text| text.text.clone()).collect();
-        Some((number.parse().ok()?, texts))
-    })
-}
-
-pub fn the_subject_is_marked_and_no_label_flickers(lab: &'static Lab) {
+pub fn the_subject_is_marked(lab: &'static Lab) {
     let playback = opened(lab);
     let mut player = playback.player_mut();
     player.narrator.omit_remedy();
@@ -169,11 +157,9 @@ pub fn the_subject_is_marked_and_no_label_flickers(lab: &'static Lab) {
         return;
     }
     let layout = layout(&player, SIZES[0]);
-    let mut history = LabelHistory::default();
-    let mut last_frames = BTreeMap::new();
-    for frame in 0..effort(100, 600) {
-        player.advance_by_real_seconds(0.1);
-        let drawing = next_frame(&player, &layout, history);
+    for _ in 0..effort(40, 240) {
+        player.advance_by_real_seconds(0.25);
+        let drawing = next_frame(&player, &layout);
         let cards = drawing.cards.iter().enumerate();
         let marked: Vec<usize> = cards
             .filter(|(_, card)| card.as_ref().is_some_and(|it| it.is_subject))
@@ -189,16 +175,5 @@ pub fn the_subject_is_marked_and_no_label_flickers(lab: &'static Lab) {
             _ => false,
         };
         assert!(is_right, "cards {marked:?} are marked for {told:?}");
-        for (message, texts) in labels(&drawing) {
-            for text in texts {
-                let previous = last_frames.insert((message, text.clone()), frame);
-                assert!(
-                    previous.is_none_or(|it| it + 1 >= frame),
-                    "“{text}” returns at {}",
-                    player.current_instant()
-                );
-            }
-        }
-        history = drawing.labels;
     }
 }

@@ -2,4 +2,5 @@
 
 mod diagram;
 mod experiments;
+mod space;
 mod swarm;
