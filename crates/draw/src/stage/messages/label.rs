@@ -225,7 +225,7 @@ impl Label {
         match &self.cargo {
             Cargo::Nothing => {}
             Cargo::Mark => {
-                mark(out, flight.face.form, place.middle(), size.x, if is_filled { "reversed" } else { "" })
+                mark(out, flight.face.form, place.middle(), size.x, if is_filled { "reversed" } else { "" });
             }
             Cargo::Clock(entries) => {
                 clock_cells(&mut cargo, &[], entries, &[], place);

@@ -150,7 +150,7 @@ impl Tokens<'_> {
     }
 
     /// Places the one label of some copies, in its fullest form that has room at a route. Failing that, a label that
-    /// has to be seen takes the nearest room anywhere.
+    /// has to be seen takes the nearest room anywhere. So does any in a still picture, if a line can join it.
     fn find_room(&self, copies: &[usize], space: &mut Space) -> Option<(usize, Placed)> {
         let first = &self.messages[copies[0]];
         let labels = self.labels(first);
@@ -169,9 +169,16 @@ impl Tokens<'_> {
                 return Some((nth, self.claim(&self.messages[nth], label, (form, track), space)?));
             }
         }
-        let mut forms = labels.iter().enumerate().filter(|_| self.has_to_be_seen(first) && !first.is_waiting);
-        let (form, track) = forms
-            .find_map(|(form, label)| Some((form, self.stand_nearby(first.flight, label.size(), space)?)))?;
+        let is_needed = self.has_to_be_seen(first);
+        let is_calm = !self.moment.is_playing && !self.is_terse && !first.is_minor();
+        let mut forms = labels
+            .iter()
+            .enumerate()
+            .filter(|_| !first.is_waiting && (is_needed || is_calm && !first.flight.held));
+        let (form, track) = forms.find_map(|(form, label)| {
+            let track = self.stand_nearby(first.flight, label.size(), space)?;
+            (is_needed || track.has_leader).then_some((form, track))
+        })?;
         Some((copies[0], self.claim(first, &labels[form], (form, track), space)?))
     }
 
