@@ -17,6 +17,9 @@ pub fn picture(world: &World) -> Picture {
     cards.extend([AUDITOR].into_iter().chain(shipping()).map(|node| consumer(world, node)));
     let mut picture = Picture::new(cards);
     let logs = Partition::ALL.map(|partition| picture.add_card(partition_card(world, partition)));
+    for partition in Partition::ALL {
+        picture.add_link(leader(world, partition), logs[partition.index()]);
+    }
     for node in shipping() {
         if let Some(ConsumerGroups::Consumer(consumer)) = world.node(node).state {
             for partition in consumer.owned() {
