@@ -79,11 +79,24 @@ fn write_labs() -> Result<Vec<LabText>, Problem> {
             println!("cargo::rerun-if-changed={}", folder.path.display());
         }
         let lab = LabText::read(&folder)?;
-        write(&format!("lab-{}.rs", lab.id.replace('-', "_")), netsplit_lab_text::compile_lab(&lab));
+        let code = netsplit_lab_text::compile_lab(&lab) + &composition(&folder.composition());
+        write(&format!("lab-{}.rs", lab.id.replace('-', "_")), code);
         labs.push(lab);
     }
     write("incidents.rs", netsplit_lab_text::compile_incidents(&labs, &read(&incident_order))?);
     Ok(labs)
+}
+
+/// Returns a lab's composition as Rust source, without its comments and its alignment.
+fn composition(file: &Path) -> String {
+    let mut text = String::new();
+    if file.exists() {
+        println!("cargo::rerun-if-changed={}", file.display());
+        for line in read(file).lines().filter(|line| !line.starts_with("//")) {
+            text += &(line.split_whitespace().collect::<Vec<_>>().join(" ") + "\n");
+        }
+    }
+    format!("pub const COMPOSITION: &str = {text:?};\n")
 }
 
 /// Returns the lessons for which `path` finds a file, as Rust source for a list of ids and bytes.

@@ -53,6 +53,11 @@ impl LabFolder {
         self.path.join(self.own("algorithm.txt"))
     }
 
+    /// Returns the path of the grids that state the lab's picture, which might not have been written yet.
+    pub fn composition(&self) -> PathBuf {
+        self.path.join(self.own("composition.txt"))
+    }
+
     /// Returns the path of the recorded runs that go wrong without a rule.
     pub fn counterexamples(&self) -> PathBuf {
         self.path.join("lab/counterexamples.txt")

@@ -74,7 +74,7 @@ pub fn missing_files(lab: &LabFolder) -> Vec<PathBuf> {
     let kinds = NAMES.iter().map(|(kind, _)| *kind).filter(is_needed);
     let texts = kinds.map(|kind| kind.path_in(lab));
     texts
-        .chain([lab.algorithm(), lab.chapter(), lab.counterexamples()])
+        .chain([lab.algorithm(), lab.chapter(), lab.composition(), lab.counterexamples()])
         .filter(|file| !file.exists())
         .collect()
 }

@@ -66,6 +66,7 @@ macro_rules! labs {
             card: Card::of(&compiled::$file::ABOUT),
             lab: lazy!($file: &'static Lab = const {
                 &Lab::new(&compiled::$file::ABOUT, &$folder::lab::FACTORY, compiled::$file::FIXED)
+                    .with_composition(compiled::$file::COMPOSITION)
             }),
             texts: texts!($folder),
         }),+];

@@ -27,6 +27,8 @@ pub struct Lab {
     /// The lab's description and teaching material.
     pub about: &'static About,
     pub capabilities: Capabilities,
+    /// The text of the lab's `composition.txt`, which tells the stage where the cards go. It can be empty.
+    pub composition: &'static str,
     backend: StoredBackend,
 }
 
@@ -54,12 +56,17 @@ impl Lab {
         let backend = StoredBackend::Compiled(Compiled { factory, fixed });
         let capabilities =
             Capabilities { is_listed: true, has_pseudocode: about.has_pseudocode, ..Capabilities::PLAIN };
-        Lab { about, capabilities, backend }
+        Lab { about, capabilities, composition: "", backend }
+    }
+
+    #[must_use]
+    pub const fn with_composition(self, composition: &'static str) -> Self {
+        Lab { composition, ..self }
     }
 
     /// Creates the lab of a protocol that is loaded while Netsplit runs.
     pub fn loaded(about: &'static About, capabilities: Capabilities, backend: &'static dyn Backend) -> Self {
-        Lab { about, capabilities, backend: StoredBackend::Loaded(backend) }
+        Lab { about, capabilities, composition: "", backend: StoredBackend::Loaded(backend) }
     }
 
     pub fn backend(&self) -> &dyn Backend {

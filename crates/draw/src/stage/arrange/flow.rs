@@ -81,7 +81,7 @@ impl Flow<'_> {
         self.spot(card, Point::default(), self.widen(card)).room.size()
     }
 
-    fn spot(&self, card: CardId, middle: Point, widen: f64) -> Spot {
+    pub fn spot(&self, card: CardId, middle: Point, widen: f64) -> Spot {
         let size = self.request.cards[card.index()].with_height(self.least_height(), self.options.is_low);
         size.spot(middle, self.options.detail, widen)
     }
@@ -92,7 +92,7 @@ impl Flow<'_> {
     }
 
     /// Returns the room that a group leaves at its sides and bottom, and at the top for its label.
-    fn group_padding(&self) -> (f64, f64) {
+    pub fn group_padding(&self) -> (f64, f64) {
         let saved = if self.request.is_on_phone() { GAP } else { 0.0 };
         (GROUP_PADDING - saved, GROUP_LABEL_HEIGHT - saved)
     }
@@ -103,7 +103,13 @@ impl Flow<'_> {
         Point::new(2.0 * side, top + side)
     }
 
-    fn widen(&self, card: CardId) -> f64 {
+    /// Returns the width that a group's heading insists on. On a phone, a long one mustn't cost the nodes their discs.
+    pub fn least_group_width(&self, group: u16) -> f64 {
+        let heading = self.request.heading_widths.get(usize::from(group)).copied().unwrap_or(0.0);
+        heading.min(self.request.viewport.size.0 * HEADING_SHARE)
+    }
+
+    pub fn widen(&self, card: CardId) -> f64 {
         let widen = self.options.widen;
         if self.request.cards[card.index()].has_log() { widen } else { widen.min(WIDEN_MAX) }
     }
@@ -164,6 +170,7 @@ impl Flow<'_> {
                 let min = self.card_size(*card);
                 Extent { min, max: Point::new(min.x * (self.widest(*card) / self.widen(*card)), min.y) }
             }
+            Tree::Grid(grid) => self.grid_extent(grid),
             Tree::Space(size) => Extent { min: *size, max: *size },
             Tree::Figure(figure) => {
                 self.request.figures[usize::from(*figure)].extents[usize::from(self.request.is_presenting)]
@@ -173,12 +180,10 @@ impl Flow<'_> {
                 let inner = self.extent(inner);
                 let padding = self.group_border();
                 let heading = self.request.heading_widths.get(usize::from(*group)).copied().unwrap_or(0.0);
-                // On a phone, a long heading mustn't cost the nodes their discs.
-                let least = heading.min(self.request.viewport.size.0 * HEADING_SHARE);
                 let has_long_heading = self.request.is_on_phone() && self.request.headings.contains(group);
                 let heading = if has_long_heading { self.request.viewport.size.0 } else { heading };
                 Extent {
-                    min: (inner.min + padding).max(Point::new(least, 0.0)),
+                    min: (inner.min + padding).max(Point::new(self.least_group_width(*group), 0.0)),
                     max: (inner.max + padding + GROUP_AIR).max(Point::new(heading, 0.0)),
                 }
             }
@@ -211,7 +216,7 @@ impl Flow<'_> {
     }
 
     /// Places a tree in the middle of `room`, as large as it can be.
-    fn place(&self, tree: &Tree, room: Rect, out: &mut Layout) {
+    pub fn place(&self, tree: &Tree, room: Rect, out: &mut Layout) {
         let extent = self.extent(tree);
         let size = room.size().min(extent.max).max(extent.min);
         let rect = Rect::around(room.middle(), size.x, size.y);
@@ -220,6 +225,7 @@ impl Flow<'_> {
                 let widen = self.widen(*card) * (libm::floor(size.x) / extent.min.x).max(1.0);
                 out.spots[card.index()] = self.spot(*card, rect.middle(), widen);
             }
+            Tree::Grid(grid) => self.place_grid(grid, room, out),
             Tree::Space(_) => {}
             Tree::Figure(figure) => out.figures.push((*figure, rect)),
             Tree::Group(group, inner) => self.place_group(*group, inner, rect, out),

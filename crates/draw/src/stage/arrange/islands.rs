@@ -9,7 +9,7 @@ use crate::stage::primitives::geometry::{Point, Rect};
 use netsplit_sim::{Axis, Block, CardId, Spacing, float_sort_key, sorted_indices};
 
 /// How much a direction is liked if cards have to pass each other to get to their islands.
-const MIXED_LIKING: f64 = 0.85;
+const MIXED_LIKING: f64 = 0.7;
 /// How much it is liked to divide along the flow, which puts the cards of one role far apart.
 const ALONG_FLOW_LIKING: f64 = 0.85;
 /// How much an island is liked if it keeps room for the columns or rows that only other islands have.
@@ -218,7 +218,7 @@ impl Splitter<'_> {
         let area = areas.chain(charts.map(|(_, area)| *area)).reduce(Rect::union).unwrap_or_default();
         let way = along(outer, area.middle() - self.home.bounds().middle());
 
-        let has_nodes = cards.iter().any(|card| card.index() < self.request().nodes);
+        let has_nodes = cards.iter().any(|card| card.index() < self.request().names.len());
         let is_across_phone = outer == Axis::Row && self.home.size.0 < self.home.size.1;
         let is_displaced =
             is_across_phone || if has_nodes { outer == axis } else { way.y.abs() > way.x.abs() };

@@ -1,9 +1,9 @@
-//! The layout engine: finds the arrangement, level of detail and scale at which a picture best fills a stage.
-//!
-//! A flexbox library such as `taffy` would replace only the thirty lines in `flow.rs` that share out the room
-//! along a line. Rings, islands, wrapping by choice and the search for the level of detail would remain.
+//! The layout engine: finds the level of detail and the scale at which a lab's `composition` best fills a stage.
+//! For other cards, for sites and for partitions, it also searches for an arrangement.
 
+mod composition;
 mod flow;
+mod grid;
 mod islands;
 mod ring;
 mod search;
@@ -72,6 +72,8 @@ impl FigureRole {
 struct FigureSize {
     /// On a screen and in presenter mode.
     extents: [Extent; 2],
+    /// What a composition calls it.
+    name: Option<&'static str>,
     is_log_axis: bool,
     is_caption: bool,
     role: FigureRole,
@@ -87,6 +89,9 @@ struct FigureSize {
 #[expect(clippy::struct_excessive_bools, reason = "the flags are independent of each other")]
 pub struct LayoutRequest {
     viewport: Viewport,
+    /// The text of the lab's `composition.txt`, and the nodes' short names, which it uses.
+    composition: &'static str,
+    names: Vec<String>,
     arrangements: Vec<Block>,
     cards: Vec<CardSize>,
     figures: Vec<FigureSize>,
@@ -119,8 +124,6 @@ pub struct LayoutRequest {
     has_additions: bool,
     /// The cards on each side of the partition. It is empty without islands.
     islands: Vec<Vec<CardId>>,
-    /// The number of cards that are nodes.
-    nodes: usize,
     /// The order of the islands, if an example's text gives it.
     side_order: Option<Vec<usize>>,
     /// How far an example's author has moved the cards.
@@ -135,6 +138,7 @@ impl LayoutRequest {
         let widths = [viewport.size.0, viewport.size.0 / search::PROJECTOR_SCALE];
         let size = |figure| FigureSize {
             extents: widths.map(|width| figures::extent(figure, width)),
+            name: composition::figure_name(figure),
             is_log_axis: matches!(figure, Figure::LogAxis { .. }),
             is_caption: matches!(figure, Figure::Note(_)),
             role: FigureRole::of(figure),
@@ -147,6 +151,8 @@ impl LayoutRequest {
         let has_role = |role| picture.figures.iter().any(|figure| FigureRole::of(figure) == role);
         LayoutRequest {
             viewport,
+            composition: "",
+            names: Vec::new(),
             arrangements: picture.arrangements.clone(),
             cards: CardSize::all(&picture.cards),
             figures: picture.figures.iter().map(size).collect(),
@@ -166,7 +172,6 @@ impl LayoutRequest {
             is_state_given: false,
             has_additions: picture.cards.iter().any(|card| card.extra_width > 0),
             islands: Vec::new(),
-            nodes: 0,
             side_order: None,
             offsets: SortedMap::default(),
             scaled_to: None,
@@ -185,6 +190,8 @@ impl LayoutRequest {
             big: false,
         });
         let mut whole = LayoutRequest {
+            composition: if picture.first_site_group.is_some() { "" } else { moment.lab.composition },
+            names: moment.names.short.iter().take(picture.cards.len()).cloned().collect(),
             scaled_to,
             side_order: light.canvas.as_ref().map(|_| sides.listed_order(&moment.frame.cuts)),
             is_outline: light.is_outline,
@@ -225,7 +232,7 @@ impl LayoutRequest {
                 islands[side].push(id);
             }
         }
-        LayoutRequest { islands, nodes: moment.frame.nodes.len(), ..whole }
+        LayoutRequest { islands, ..whole }
     }
 
     /// Returns whether the cards can stand closer together than usual, and have to be high enough for a finger.

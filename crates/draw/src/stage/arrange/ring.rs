@@ -13,10 +13,6 @@ const SMALL_CARD: f64 = 56.0;
 
 /// A ring with more cards than this is crowded.
 const CROWD: usize = 20;
-/// The width below which a card is narrow, in px.
-const NARROW_CARD: f64 = 120.0;
-/// The width of the last of three rows, as a share of the middle one.
-const BASE: f64 = 0.82;
 /// How far a circle is stretched to fill its island, which gives messages room between the cards.
 const ISLAND_STRETCH_MAX: f64 = 1.4;
 
@@ -28,21 +24,21 @@ pub enum RingShape {
     TwoColumns,
     /// Along the top and back along the bottom, for a low stage.
     TwoRows,
-    /// Five cards in evenly spaced rows, which lets wide cards be larger than a regular pentagon does.
-    ThreeRows,
 }
 
 impl RingShape {
-    /// The shapes to try, and how much each is liked. The last is only for five cards.
-    pub const ALL: [(RingShape, f64); 7] = [
+    /// The shapes to try, and how much each is liked.
+    pub const ALL: [(RingShape, f64); 6] = [
         (RingShape::Ellipse(1.5), 1.0),
         (RingShape::Ellipse(2.2), 0.99),
         (RingShape::Ellipse(1.0), 0.99),
         (RingShape::Ellipse(0.6), 0.98),
         (RingShape::TwoColumns, 0.75),
         (RingShape::TwoRows, 0.6),
-        (RingShape::ThreeRows, 0.88),
     ];
+
+    /// How many of those are ellipses.
+    pub const ELLIPSES: usize = 4;
 
     /// Returns the places of `count` cards, each within -1 to 1 on both axes.
     fn places(self, count: usize) -> Vec<Point> {
@@ -56,12 +52,7 @@ impl RingShape {
                 Some(circle) => circle.get_or_init(|| evenly_spaced(count, 1.0)).clone(),
                 None => evenly_spaced(count, aspect),
             },
-            RingShape::ThreeRows if count == 5 => {
-                [(0.0, -1.0), (1.0, 0.0), (BASE, 1.0), (-BASE, 1.0), (-1.0, 0.0)]
-                    .map(|(x, y)| Point::new(x, y))
-                    .to_vec()
-            }
-            RingShape::TwoColumns | RingShape::ThreeRows => {
+            RingShape::TwoColumns => {
                 let rows = count.div_ceil(2);
                 let odd = count % 2;
                 let place = |nth: usize| match nth {
@@ -126,10 +117,7 @@ impl Ring {
                 (on_ellipse(&unit, turns.iter().map(|turn| scale.share(*turn))), true)
             }
         };
-        // Three narrow cards are narrow so that labelled messages fit between them.
-        let is_airy = count == 3 && card.x < NARROW_CARD && detail == Detail::Full && !is_circle;
         let gap = match detail {
-            _ if is_airy => Point::new(96.0, 50.0),
             _ if is_circle && is_on_island => Point::new(20.0, 12.0),
             Detail::Full | Detail::Compact | Detail::Outline if !is_circle && card.x > SMALL_CARD => {
                 Point::new(if is_on_phone { 20.0 } else { 26.0 }, 6.0)
@@ -144,12 +132,10 @@ impl Ring {
             _ if is_circle => 1.0,
             RingShape::Ellipse(aspect) => aspect,
             RingShape::TwoColumns => need.x / need.y / (count.div_ceil(2).max(2) - 1) as f64,
-            RingShape::ThreeRows => need.x / need.y / (2.0 * BASE),
             RingShape::TwoRows => need.x / need.y * (count.div_ceil(2).max(2) - 1) as f64,
         };
         // A circle has something drawn inside it, except on an island.
         let least = match detail {
-            _ if is_airy => 80.0,
             _ if !is_circle => 0.0,
             _ if is_on_island => 0.6 * card.x,
             Detail::Full => 150.0,

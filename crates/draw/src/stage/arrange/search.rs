@@ -27,6 +27,13 @@ pub const PROJECTOR_SCALE: f64 = 20.0 / 12.0;
 const PROJECTOR_CELL_SCALE: f64 = 16.0 / 12.0;
 /// How much larger than its minimum a picture should be, so that messages have room between the cards.
 const AIR: f64 = 1.16;
+/// The same for a composition, which keeps some of that room by itself.
+const COMPOSED_AIR: f64 = 1.05;
+/// How much a composition is liked on a stage of its own shape, and on one of the other shape.
+const COMPOSED_LIKING: f64 = 9.0;
+const OTHER_SHAPE_LIKING: f64 = 3.0;
+/// A stage is wide if its width is at least this many times its height.
+const WIDE_RATIO: f64 = 1.25;
 /// Scales are multiples of one over this.
 const SCALE_STEPS: f64 = 20.0;
 /// The scales for which islands are put together.
@@ -97,6 +104,8 @@ struct Search<'a> {
     home: Option<(&'a Layout, usize)>,
     /// The height that is kept free for the headings of sides that can't move apart, in px.
     strip: f64,
+    /// Whether only the lab's compositions for the stage's shape are tried.
+    is_composed: bool,
 }
 
 impl LayoutRequest {
@@ -127,7 +136,7 @@ impl LayoutRequest {
             return self.arrange_below_strip();
         }
         let whole = LayoutRequest { islands: Vec::new(), ..self.clone() };
-        let (home, arrangement) = Search { request: &whole, home: None, strip: 0.0 }.run();
+        let (home, arrangement) = Search::new(&whole).run();
         let is_shown = |cards: &&Vec<_>| cards.iter().any(|card| home.spot(*card).is_some());
         if self.islands.iter().filter(is_shown).count() < 2 {
             return home;
@@ -165,7 +174,7 @@ impl LayoutRequest {
 
     /// Divides the arrangement with this index into islands.
     fn divide(&self, home: &Layout, arrangement: usize) -> Layout {
-        Search { request: self, home: Some((home, arrangement)), strip: 0.0 }.run().0
+        Search { home: Some((home, arrangement)), ..Search::new(self) }.run().0
     }
 
     /// Returns the straight tear that draws the partition without moving a card, if the picture is a ring or stairs.
@@ -245,11 +254,11 @@ impl LayoutRequest {
     /// partition moves nothing, unless it would cost detail.
     fn arrange_below_strip(&self) -> Layout {
         let strip = if self.viewport.size.0 < COLUMN_MAX { STRIP_PHONE } else { STRIP_WIDE };
-        let (roomy, _) = Search { request: self, home: None, strip }.run();
+        let (roomy, _) = Search { strip, ..Search::new(self) }.run();
         if roomy.detail == Detail::Full {
             return roomy;
         }
-        let (bare, _) = Search { request: self, home: None, strip: 0.0 }.run();
+        let (bare, _) = Search::new(self).run();
         let is_cheap =
             roomy.detail == bare.detail || roomy.detail.shows_subject() && bare.detail != Detail::Full;
         let keeps_figures = roomy.figures.len() == bare.figures.len();
@@ -272,7 +281,11 @@ impl LayoutRequest {
     }
 }
 
-impl Search<'_> {
+impl<'a> Search<'a> {
+    fn new(request: &'a LayoutRequest) -> Self {
+        Search { request, home: None, strip: 0.0, is_composed: false }
+    }
+
     /// Returns the layout, and the index of the arrangement that it is made from.
     fn run(&self) -> (Layout, usize) {
         let request = self.request;
@@ -285,8 +298,9 @@ impl Search<'_> {
         };
         let Some(best) = self.best_for_figure().or_else(|| self.best()) else { return (layout, 0) };
         let least = if request.viewport.big { PROJECTOR_SCALE.min(best.fit).max(1.0) } else { 1.0 };
+        let air = if matches!(best.tree, Tree::Grid(_)) { COMPOSED_AIR } else { AIR };
         let scale =
-            (libm::floor(best.fit / AIR * SCALE_STEPS) / SCALE_STEPS).max(least).min(self.scale_max());
+            (libm::floor(best.fit / air * SCALE_STEPS) / SCALE_STEPS).max(least).min(self.scale_max());
         layout.size = (layout.size.0 / scale, layout.size.1 / scale);
         layout.scale = scale;
         layout.detail = best.options.detail;
@@ -319,9 +333,12 @@ impl Search<'_> {
         }
     }
 
-    /// Gives spare width to the cards.
+    /// Gives spare width to the cards. A grid does that by itself, except for lines.
     fn widened(&self, best: &Candidate, scale: f64) -> Options {
         let is_line = best.options.detail == Detail::Line;
+        if matches!(best.tree, Tree::Grid(_)) && !is_line {
+            return best.options;
+        }
         let has_room = |options: &Options| {
             let extent = self.flow(*options).extent(&best.tree).min;
             let room = self.request.room().scaled(1.0 / scale);
@@ -381,6 +398,12 @@ impl Search<'_> {
             outlines.swap(1, 2);
         }
         let levels = if self.request.is_outline { &outlines[..] } else { &LEVELS[self.first_level()..] };
+        // A composition gives up the cards' secondary rows before it gives way to another arrangement.
+        let composed = Search { is_composed: true, ..*self };
+        let mut roomy = levels.iter().take_while(|(detail, _)| !detail.is_cramped());
+        if !self.is_composed && self.home.is_none() && roomy.any(|it| composed.best_of(*it, 1.0).is_some()) {
+            return composed.best();
+        }
         let usual = self.first_that_fits(levels, 1.0).or_else(|| self.best_of(speck, 0.0))?;
         if !self.request.is_presenting || self.request.is_outline {
             return Some(usual);
@@ -461,6 +484,12 @@ impl Search<'_> {
             return splitter.variants(&rooms).into_iter().map(|variant| (nth, variant)).collect();
         }
         let everything = Selection::everything(request, options);
+        let (width, height) = request.viewport.size;
+        let is_tall = width < PHONE_MAX || width < WIDE_RATIO * height;
+        let composed = everything.composed(is_tall, COMPOSED_LIKING);
+        if self.is_composed {
+            return composed;
+        }
         let mut all = everything.variants();
         // A caption matters less than what the cards hold.
         let has_chart = options.has_charts && request.figures.iter().any(|it| it.is_chart && !it.is_caption);
@@ -480,6 +509,6 @@ impl Search<'_> {
                 }
             }
         }
-        all
+        [all, composed, everything.composed(!is_tall, OTHER_SHAPE_LIKING)].concat()
     }
 }

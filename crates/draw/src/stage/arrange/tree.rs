@@ -1,6 +1,7 @@
 //! The ways to arrange some of a picture: the lab's own arrangements, without what is left out, wrapped in
 //! several ways and with rings of several shapes.
 
+use super::composition::{Composition, Grid};
 use super::ring::{RingShape, even_places, places_of_shown};
 use super::{FigureRole, LayoutRequest};
 use crate::stage::layout::Detail;
@@ -18,8 +19,6 @@ const GRID_COLUMNS_MAX: usize = 8;
 /// How much one column is liked instead of a ring, for low cards whose logs then line up.
 const ALIGNED_LOGS_LIKING: f64 = 1.6;
 const STACK_LIKING: f64 = 0.7;
-/// How much a phone likes cards that leave their ring's band. It would rather narrow them.
-const OFF_BAND_LIKING: f64 = 0.5;
 
 /// The choices that apply to all cards of a layout.
 #[derive(Clone, Copy, Debug)]
@@ -47,6 +46,7 @@ pub enum Tree {
         shape: RingShape,
         figure: Option<u16>,
     },
+    Grid(Box<Grid>),
     /// The sides of a partition in the order in which they follow each other, each with its index.
     Islands(Axis, Vec<(usize, Tree)>),
 }
@@ -59,6 +59,7 @@ impl Tree {
             Tree::Line(_, _, trees) => trees.iter().flat_map(Tree::cards).collect(),
             Tree::Group(_, inner) => inner.cards(),
             Tree::Ring { cards, .. } => cards.clone(),
+            Tree::Grid(grid) => grid.items.iter().flat_map(|(tree, _)| tree.cards()).collect(),
             Tree::Islands(_, islands) => islands.iter().flat_map(|(_, tree)| tree.cards()).collect(),
         }
     }
@@ -115,6 +116,30 @@ impl<'a> Selection<'a> {
         all
     }
 
+    /// Returns the lab's compositions of one shape that suit the picture, each with the index of an arrangement of the
+    /// same cards.
+    pub fn composed(&self, is_tall: bool, liking: f64) -> Vec<(usize, Variant)> {
+        let request = self.request;
+        let mut all: Vec<(usize, Variant)> = Vec::new();
+        for composition in
+            Composition::read_all(request.composition).iter().filter(|it| it.is_tall == is_tall)
+        {
+            let grid = |(nth, arrangement)| {
+                Some((nth, composition.grid(&self.tree(arrangement, usize::MAX)?, request)?))
+            };
+            let Some((nth, grid)) = request.arrangements.iter().enumerate().find_map(grid) else { continue };
+            for (shape, _) in &RingShape::ALL[..RingShape::ELLIPSES] {
+                let items =
+                    grid.items.iter().map(|(it, span)| (with_ring_shape(it, Some(*shape)), span.clone()));
+                let tree = Tree::Grid(Box::new(Grid { items: items.collect(), ..grid.clone() }));
+                if all.last().is_none_or(|(_, last)| last.tree != tree) {
+                    all.push((nth, Variant { tree, liking }));
+                }
+            }
+        }
+        all
+    }
+
     pub fn variants_of(&self, arrangement: &Block) -> Vec<Variant> {
         let mut all = Vec::new();
         let mut previous = None;
@@ -134,17 +159,9 @@ impl<'a> Selection<'a> {
     /// Returns the shapes that the tree's free ring can take. `None` is a single column.
     fn ring_shapes(&self, tree: &Tree) -> Vec<(Option<RingShape>, f64)> {
         let Some(cards) = free_ring(tree) else { return vec![(Some(RingShape::ALL[0].0), 1.0)] };
+        let mut shapes = RingShape::ALL.map(|(shape, liking)| (Some(shape), liking)).to_vec();
         // A figure might follow the ellipse.
-        let has_figures = !self.request.figures.is_empty();
-        let count = RingShape::ALL.len() - usize::from(cards.len() != 5 || has_figures);
-        let has_band =
-            self.request.is_on_phone() && self.request.figures.iter().any(|it| it.role == FigureRole::Ring);
-        let liked = |(shape, liking): &(RingShape, f64)| {
-            let leaves_band = has_band && !matches!(shape, RingShape::Ellipse(_));
-            (Some(*shape), if leaves_band { liking * OFF_BAND_LIKING } else { *liking })
-        };
-        let mut shapes: Vec<_> = RingShape::ALL[..count].iter().map(liked).collect();
-        if self.options.detail == Detail::Line && !has_figures {
+        if self.options.detail == Detail::Line && self.request.figures.is_empty() {
             let has_logs = cards.iter().all(|card| self.request.cards[card.index()].has_log());
             shapes.push((None, if has_logs { ALIGNED_LOGS_LIKING } else { STACK_LIKING }));
         }

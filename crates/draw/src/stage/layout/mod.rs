@@ -129,6 +129,8 @@ pub struct Layout {
     /// The top left corner of the picture on its stage, in CSS pixels. Only an example leaves a margin.
     pub origin: Point,
     pub detail: Detail,
+    /// Which of the lab's compositions the cards follow, unless a search has arranged them.
+    pub composition: Option<usize>,
     /// The height below which no card shrinks, in px.
     pub least_height: f64,
     /// Indexed like the picture's cards.
