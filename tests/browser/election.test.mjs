@@ -88,9 +88,9 @@ pageTest("dragging a node moves it without changing the run", { route: "#/raft?s
   const from = [box.x + box.width / 2, box.y + box.height / 2];
   await page.mouse.move(...from);
   await page.mouse.down();
-  await page.mouse.move(from[0] + 60, from[1] - 40, { steps: 6 });
+  await page.mouse.move(from[0] + 60, from[1] + 40, { steps: 6 });
   await page.mouse.up();
   const after = await boxOf(node(page, "n1"));
-  assert.ok(Math.abs(after.x - box.x - 60) < 8 && Math.abs(after.y - box.y + 40) < 8, `${after.x - box.x}, ${after.y - box.y}`);
+  assert.ok(Math.abs(after.x - box.x - 60) < 8 && Math.abs(after.y - box.y - 40) < 8, `${after.x - box.x}, ${after.y - box.y}`);
   assert.deepEqual(await state(page), before);
 });

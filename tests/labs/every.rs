@@ -61,6 +61,9 @@ macro_rules! common_tests {
         tests_from! { sites, $id:
             slow each_node_is_shown_in_its_site_also_when_one_is_down_or_cut_through if all_files,
         }
+        tests_from! { composition, $id:
+            shipping the_lab_opens_as_composed_and_every_grid_is_used,
+        }
         tests_from! { arrangement, $id:
             slow every_output_of_a_random_example_shows_the_editors_picture if all_files,
         }

@@ -15,6 +15,7 @@ mod by_lab;
 mod casualties;
 mod challenges;
 mod chapters;
+mod composition;
 mod counted;
 mod demonstrations;
 mod disks;

@@ -22,8 +22,8 @@ fn a_phone_counts_the_held_back_posts() {
 
 #[test]
 fn a_post_shows_its_text_on_the_way_to_each_member() {
-    // One is in Ben's chat. On a phone, there is no room for a cell between Ben and Ann.
-    for (size, wanted) in SIZES.into_iter().zip([3, 3, 2]) {
-        assert_eq!(count(&words("broadcast", "answer-waits", 52, size), "Sure"), wanted, "on {size:?}");
+    // One is in Ben's chat.
+    for size in SIZES {
+        assert_eq!(count(&words("broadcast", "answer-waits", 52, size), "Sure"), 3, "on {size:?}");
     }
 }

@@ -4,8 +4,8 @@
 use crate::paxos::{Disk, Kind, Message, Paxos, Step, Timer};
 use netsplit_kit::quorum::Tally;
 use netsplit_sim::{
-    Axis, Block, Card, CardForm, Cell, CellState, Figure, Group, Icon, NodeId, Note, Part, Payload,
-    PayloadContent, Picture, PictureContext, Row, Spacing, Tone, Votes,
+    Axis, Block, Card, CardForm, Cell, CellState, Group, Icon, NodeId, Part, Payload, PayloadContent,
+    Picture, PictureContext, Row, Spacing, Tone, Votes,
 };
 use netsplit_text::{t, tn};
 
@@ -25,12 +25,7 @@ pub fn picture(world: &World) -> Picture {
         (picture.add_group(Group::new(t!("Learners"))), config.learners().collect()),
     ];
     let arrange = |axis| roles.iter().map(move |(group, nodes)| line(axis, nodes).in_group(*group));
-    // The largest messages travel between the proposers and the acceptors.
-    let gap = Block::Figure(picture.add_figure(Figure::Note(Note::default())));
-    let mut roomy: Vec<Block> = arrange(Axis::Row).collect();
-    roomy[0] = Block::column([roomy[0].clone(), gap]).tight();
-    picture.arrangements =
-        vec![Block::row(arrange(Axis::Column)), Block::column(roomy), Block::column(arrange(Axis::Row))];
+    picture.arrangements = vec![Block::row(arrange(Axis::Column)), Block::column(arrange(Axis::Row))];
     picture.has_curved_links = true;
 
     // Lines lead only to the nodes that still wait for the acceptors, or else to the learners.

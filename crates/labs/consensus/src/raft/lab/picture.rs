@@ -17,16 +17,15 @@ use netsplit_text::{t, tn};
 
 type World<'a> = PictureContext<'a, Raft>;
 
-/// With more servers, too many messages would have to go around the cards in a column.
-const SERVERS_IN_COLUMNS_MAX: usize = 7;
-
 pub fn picture(world: &World) -> Picture {
     let is_server = |node: &NodeId| world.node(*node).kind != NodeKind::Client;
     let card = |node| if is_server(&node) { server_card(world, node) } else { client_card(world, node) };
     let mut picture = Picture::new(world.ids().map(card).collect());
     let (servers, clients): (Vec<NodeId>, Vec<NodeId>) = world.ids().partition(is_server);
     let clients: Vec<CardId> = clients.into_iter().map(CardId::from).collect();
-    picture.arrangements = arrangements(&servers, &clients);
+    picture.arrangements = Block::ring(servers.iter().copied()).with_clients(&clients);
+    // The room for a speech bubble already keeps a client away from the servers.
+    picture.arrangements[0] = picture.arrangements[0].clone().tight();
 
     for node in servers {
         if let Some(server) = server_of(&world.nodes[node.index()])
@@ -45,28 +44,6 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
-}
-
-fn arrangements(servers: &[NodeId], clients: &[CardId]) -> Vec<Block> {
-    let side = |first: usize| clients.iter().copied().skip(first).step_by(2);
-    let ring = Block::ring(servers.iter().copied());
-    let mut all = ring.with_clients(clients);
-    // The room for a speech bubble already keeps a client away from the servers.
-    all[0] = all[0].clone().tight();
-    if (3..=SERVERS_IN_COLUMNS_MAX).contains(&servers.len()) {
-        // The scenes leave the second client with the first servers.
-        let [left, right] = [1, 0].map(|first| Block::column(side(first)).tight());
-        all.insert(0, Block::row([left, columns(servers), right]).tight());
-    }
-    all
-}
-
-/// Stacks the logs in two columns, so that their entries line up.
-fn columns(servers: &[NodeId]) -> Block {
-    // A column of bare cards could wrap.
-    let column = |nodes: &[NodeId]| Block::column(nodes.iter().map(|node| Block::row([*node])));
-    let (left, right) = servers.split_at(servers.len() / 2);
-    Block::row([column(left), column(right)])
 }
 
 fn client_card(world: &World, node: NodeId) -> Card {

@@ -25,12 +25,6 @@ pub fn picture(world: &World) -> Picture {
             Block::column([coordinator.into(), Block::row(processes()).tight(), printer.into()]),
         ];
         true
-    } else if config.algorithm != Algorithm::TokenRing && config.processes == 3 {
-        let waits = waits(world);
-        let is_path_clear = waits.iter().all(|wait| world.monitors.inside.contains(NodeId(wait.to.0)));
-        let arrows = picture.add_figure(Figure::Arrows(waits));
-        picture.arrangements = diamonds(printer, arrows);
-        is_path_clear
     } else if config.algorithm != Algorithm::TokenRing && config.processes <= SHARED_RING_MAX {
         let cards = [printer].into_iter().chain(processes()).collect();
         let figure = Some(picture.add_figure(Figure::Arrows(waits(world))));
@@ -49,15 +43,6 @@ pub fn picture(world: &World) -> Picture {
         }
     }
     picture
-}
-
-/// Puts the first and the last of three processes at the ends of the stage's longer side, so that every message has
-/// room for its label.
-fn diamonds(printer: CardId, arrows: u16) -> Vec<Block> {
-    let [first, second, third] = [0, 1, 2].map(CardId);
-    let wide = Block::row([first.into(), Block::column([printer, second]), third.into()]);
-    let tall = Block::column([first.into(), Block::row([second, printer]), third.into()]);
-    [wide, tall].map(|cards| Block::column([cards, Block::Figure(arrows)]).tight()).to_vec()
 }
 
 /// Returns the wait-for graph. A process gets its arrows only once nothing but other processes hold it up, so

@@ -106,7 +106,7 @@ fn edge(world: &World, node: NodeId) -> Card {
     };
     Card {
         status,
-        width: 176,
+        width: 168,
         timeout: world.countdown(node, Timer::Fetch),
         parts: vec![Part::Cells { cells, lines: 2 }],
         ..world.card(node)
