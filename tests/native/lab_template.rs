@@ -5,11 +5,16 @@ mod own_tests;
 #[path = "../../examples/lab/mod.rs"]
 mod token_ring;
 
+use netsplit_draw::stage::arrange::{LayoutRequest, Viewport};
+use netsplit_draw::stage::content::look::Highlights;
+use netsplit_draw::stage::content::picture::staged;
+use netsplit_draw::stage::static_figure::INSETS;
+use netsplit_engine::player::{Player, Setup};
 use netsplit_engine::status::status_of;
 use netsplit_harness::{Explorer, Faults};
 use netsplit_lab_folders::{LabFolder, root};
 use netsplit_lab_text::LabText;
-use netsplit_sim::{Part, ServiceState};
+use netsplit_sim::{Part, ServiceState, Settings};
 use netsplit_test_kit::replay::typed;
 use netsplit_test_kit::{LazyLab, lab_from_text};
 use token_ring::lab::{CODE, FACTORY, Protocol};
@@ -18,7 +23,7 @@ static LAB: LazyLab = LazyLab::new(|| {
     let path = root().join("examples/lab");
     let folder = LabFolder { id: "token-ring".to_owned(), name: "token_ring".to_owned(), path };
     let text = LabText::read(&folder).unwrap_or_else(|why| panic!("{why}"));
-    lab_from_text(&text, &CODE, &FACTORY)
+    lab_from_text(&text, &CODE, &FACTORY).with_composition(include_str!("../../examples/lab/composition.txt"))
 });
 
 #[test]
@@ -39,6 +44,17 @@ fn the_default_picture_shows_each_nodes_fields() {
     let rows = |node: usize| picture.cards[node].parts.iter().map(text).collect::<Vec<_>>();
     assert_eq!(rows(0), ["has token: yes", "pass: 0", "retries: 0"]);
     assert_eq!(rows(1), ["has token: no", "pass: 0", "retries: –"]);
+}
+
+#[test]
+fn the_stage_follows_the_templates_composition() {
+    let player = Player::new(Setup::new(&LAB, Settings::new(), 1)).expect("the lab has no settings");
+    let moment = player.moment();
+    for (nth, size) in [(952.0, 524.0), (390.0, 416.0)].into_iter().enumerate() {
+        let viewport = Viewport { size, insets: INSETS, big: false };
+        let request = LayoutRequest::of(&moment, &staged(&moment), viewport, &Highlights::default());
+        assert_eq!(request.arrange().composition, Some(nth));
+    }
 }
 
 #[test]

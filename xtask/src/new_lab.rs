@@ -64,6 +64,7 @@ pub fn new_lab(path: &str) -> Outcome {
     let files = [
         (lab.path.join("mod.rs"), place.template("mod.rs")?),
         (lab.path.join("about.md"), place.about(&heading)?),
+        (lab.composition(), place.template("composition.txt")?),
         (lab.tests().join("mod.rs"), place.tests()?),
     ];
     make_folder(&lab.path)?;
