@@ -6,7 +6,7 @@ use super::flow::Flow;
 use super::tree::Tree;
 use crate::stage::layout::{Extent, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
-use crate::stage::primitives::measures::SPACE;
+use crate::stage::primitives::measures::{PADDING, SPACE};
 use netsplit_sim::{Axis, CardId, Spacing};
 use std::ops::Range;
 
@@ -20,7 +20,7 @@ const AIR: f64 = 1.5 * SPACE;
 /// The largest factor on a card's preferred width, and the steps in which it gets there.
 const WIDEN_MAX: f64 = 1.2;
 const WIDEN_STEP: f64 = 0.02;
-/// The share of the spare room that stays free on each side.
+/// The share of the spare room that stays free on each side, up to [`PADDING`].
 const MARGIN_SHARE: f64 = 0.06;
 
 /// The columns or the rows of a grid.
@@ -39,7 +39,8 @@ impl Tracks {
     /// Returns where each track starts and ends, in the middle of the room that has this start and this length.
     fn spread(&self, mut start: f64, length: f64) -> Vec<(f64, f64)> {
         let spare = length - self.total(0);
-        let given = (spare * (1.0 - 2.0 * MARGIN_SHARE)).min(self.total(1) - self.total(0));
+        let margin = (spare * MARGIN_SHARE).min(PADDING);
+        let given = (spare - 2.0 * margin).min(self.total(1) - self.total(0));
         let share = given / (self.total(1) - self.total(0)).max(f64::EPSILON);
         start += (spare - given) / 2.0;
         let track = |(nth, least): (usize, &f64)| {

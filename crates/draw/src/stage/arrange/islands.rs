@@ -9,7 +9,7 @@ use crate::stage::primitives::geometry::{Point, Rect};
 use netsplit_sim::{Axis, Block, CardId, Spacing, float_sort_key, sorted_indices};
 
 /// How much a direction is liked if cards have to pass each other to get to their islands.
-const MIXED_LIKING: f64 = 0.7;
+const MIXED_LIKING: f64 = 0.5;
 /// How much it is liked to divide along the flow, which puts the cards of one role far apart.
 const ALONG_FLOW_LIKING: f64 = 0.85;
 /// How much an island is liked if it keeps room for the columns or rows that only other islands have.
