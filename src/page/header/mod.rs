@@ -55,7 +55,7 @@ pub fn header_view(extras: HeaderExtras) -> Html {
         </>
     };
     html! {
-        <header class={class!("top site", title.is_some().then_some("titled"), is_shared.then_some("shared"))} onclick={Callback::from(open_find)}>
+        <header class={class!("top site", title.is_some().then_some("titled"), is_shared.then_some("shared"))} onclick={|event| open_find(&event)}>
             { skip_link }
             { brand }
             if is_site { <nav class="sections wide-only" aria-label={t!("Sections")}>{ section_links(is_own_code) }</nav> }
@@ -82,7 +82,7 @@ pub fn header_view(extras: HeaderExtras) -> Html {
 
 /// Where the title has taken the place of *Find*, an entry in the menu brings the field back while it has the focus.
 /// The header handles the click, because the menu first takes the focus for its own button.
-fn open_find(event: MouseEvent) {
+fn open_find(event: &MouseEvent) {
     let target: web_sys::Element = event.target_unchecked_into();
     let Some(Ok(Some(header))) = target.has_attribute("data-opens-find").then(|| target.closest("header"))
     else {

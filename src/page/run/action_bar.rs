@@ -53,7 +53,7 @@ pub fn ActionBarView(Props { bar, dispatch }: &Props) -> Html {
     let label = html! { <>{ icon(icons::DOWN) }<span class="unseen">{ more }</span></> };
     let upwards = known.is_some_and(|it| it.opens_upwards).then_some("upwards");
     html! {
-        <div class={class!("action-bar", upwards)} ref={root} role="toolbar" aria-label={bar.title.clone()} onclick={Callback::from(hand_focus_back)}>
+        <div class={class!("action-bar", upwards)} ref={root} role="toolbar" aria-label={bar.title.clone()} onclick={|event| hand_focus_back(&event)}>
             <b title={bar.title.clone()}>{ &bar.title }</b>
             <div class="bar-row">{ for in_row.iter().map(|action| button(Some("btn"), action)) }</div>
             if known.is_none() || !in_menu.is_empty() {
@@ -94,7 +94,7 @@ fn measure(root: &HtmlElement, bar: &ActionBar, width: i32) -> Option<Measured> 
 }
 
 /// The bar is about to go, so the focus returns to the stage for the keyboard, and to the page for a pointer.
-fn hand_focus_back(event: MouseEvent) {
+fn hand_focus_back(event: &MouseEvent) {
     let target: Element = event.target_unchecked_into();
     let closest = |selector| target.closest(selector).ok()?;
     let Some(page) = closest("button:not([aria-expanded])").and_then(|_| closest(".lab, .compare")) else {

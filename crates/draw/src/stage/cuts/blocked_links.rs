@@ -60,13 +60,6 @@ impl Cuts {
         gutter.is_some_and(|[start, end]| distance_to_segment(route.at(1.0), start, end) < GAP)
     }
 
-    /// Formats a route as SVG path data, with a gap wherever it passes an island's heading.
-    pub fn path(&self, route: &Route) -> String {
-        let interrupted =
-            (!self.headings.is_empty()).then(|| gaps::interrupted(&route.points(), &self.headings));
-        interrupted.flatten().unwrap_or_else(|| route.path())
-    }
-
     /// Returns the links whose messages have lately ended in a gutter. A crowded stage has one for each sender.
     fn recently_blocked(&self, moment: &Moment, layout: &Layout) -> Vec<BlockedLink> {
         let messages = &moment.trace.messages;

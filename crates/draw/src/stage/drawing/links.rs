@@ -114,7 +114,7 @@ pub fn draw(
         let is_dimmed = light.dims_link((a, b));
         let is_open = !is_dimmed && !is_blocked;
         if is_open && link.is_arrow && !is_down(a) && !is_down(b) {
-            bold_arrow(&mut out, &route, cuts);
+            bold_arrow(&mut out, &route);
             continue;
         }
         let state = match () {
@@ -132,7 +132,7 @@ pub fn draw(
         let busy =
             traffic.get(&(a, b)).map(|level| ["busy1", "busy2", "busy3", "busy4"][usize::from(level - 1)]);
         let kind = Kind::Link { state, is_busy: link.hue.is_none() && busy.is_some() };
-        out.path(cuts.path(&route), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
+        out.path(route.path(), (kind, link.hue.map(hue).or(busy).unwrap_or_default()));
         for (route, has_arrow) in [(route, goes), (route.reversed(), returns)] {
             if has_arrow && is_open && !is_idle {
                 arrowhead(&mut out, &route, is_subject);
@@ -148,10 +148,10 @@ fn arrowhead(out: &mut Shapes, route: &Route, is_subject: bool) {
     out.arrowhead(tip - route.direction_at(1.0), tip, HEAD_LENGTH, HEAD_WING, style);
 }
 
-fn bold_arrow(out: &mut Shapes, route: &Route, cuts: &Cuts) {
+fn bold_arrow(out: &mut Shapes, route: &Route) {
     // The line ends inside the head, or it would blunt the tip.
     let line = route.part(0.0, (1.0 - BOLD_HEAD_LENGTH / length(&route.points())).max(0.0));
-    out.path(cuts.path(&line), (Kind::Link { state: LinkState::Arrow, is_busy: false }, ""));
+    out.path(line.path(), (Kind::Link { state: LinkState::Arrow, is_busy: false }, ""));
     let style = (Kind::Ornament("link-head"), "");
     out.arrowhead(line.at(1.0), route.at(1.0), BOLD_HEAD_LENGTH, BOLD_HEAD_WING, style);
 }

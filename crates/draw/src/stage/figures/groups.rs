@@ -5,7 +5,7 @@ use crate::stage::content::look::NodeRing;
 use crate::stage::layout::Layout;
 use crate::stage::primitives::geometry::{Point, Rect, nearest_place, path};
 use crate::stage::primitives::kind::Kind;
-use crate::stage::primitives::measures::LARGE_CORNER;
+use crate::stage::primitives::measures::{HAIR, LARGE_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes, ink, side_class, tone_class};
 use crate::stage::primitives::text::Font;
 use crate::stage::regions::Region;
