@@ -9,7 +9,7 @@ use netsplit_draw::stage::cuts::{Cuts, CutsRequest};
 use netsplit_draw::stage::drawing::{Attention, Drawing, Stage};
 use netsplit_draw::stage::gaps::polylines;
 use netsplit_draw::stage::layout::Layout;
-use netsplit_draw::stage::messages::in_flight::Emphasis;
+use netsplit_draw::stage::messages::in_flight::{Emphasis, Flight};
 use netsplit_draw::stage::primitives::geometry::{Point, Rect};
 use netsplit_draw::stage::primitives::kind::Kind;
 use netsplit_draw::stage::primitives::measures::MARK;
@@ -173,13 +173,12 @@ impl Screen {
                 "{flight:?} has a label"
             );
             let is_new = self.labelled.insert((flight.number, flight.message_dot.gone));
-            // In a diagram that scrolls, words can move into a label's path.
-            let earlier = self
-                .drawing
-                .flights
-                .iter()
-                .find(|(it, _)| it.number == flight.number && it.route == flight.route);
-            let (Some((earlier, _)), false) = (earlier, is_new) else { continue };
+            // A label has to give way to a bubble that appears, and to the words of a diagram that scrolls.
+            let is_undisturbed = |(earlier, area): &&(Flight, Rect)| {
+                earlier.route == flight.route && !area.inflated(1.0).overlaps_any(drawing.space.solids())
+            };
+            let earlier = self.drawing.flights.iter().find(|(it, _)| it.number == flight.number);
+            let (Some((earlier, _)), false) = (earlier.filter(is_undisturbed), is_new) else { continue };
             let step = earlier.message_dot.at.distance(flight.message_dot.at);
             match before.get(&flight.number) {
                 Some((old, was)) => self.jumps += usize::from(old != text || was.distance(*at) > step + JUMP),
