@@ -172,8 +172,8 @@ pub enum PayloadContent {
     Label,
     /// A pill with this text.
     Text(String),
-    /// The cells that the message delivers. A cell with an index travels from its place in the sender's log to
-    /// its place in the receiver's.
+    /// The cells that the message delivers. Beside one with an index, which is a log's entry, the label also names
+    /// the message's type.
     Cells(Vec<Cell>),
     VectorClock(Vec<u32>),
     /// A plain dot like those in a queue, for messages that are all alike.
