@@ -2,7 +2,8 @@
 //! The lab's own arrangements still say what there is, and what belongs to which group.
 
 use super::LayoutRequest;
-use super::tree::Tree;
+use super::ring::RingShape;
+use super::tree::{Grid, Selection, Span, Tree, Variant, with_ring_shape};
 use crate::stage::primitives::geometry::Point;
 use netsplit_sim::{Axis, Figure, RingPlaces};
 use std::ops::Range;
@@ -10,31 +11,13 @@ use std::ops::Range;
 /// The room below a heading that stands above nothing but links, in px.
 const GAP_SIZE: Point = Point::new(60.0, 16.0);
 
-/// The columns and the rows that something covers.
-pub type Span = [Range<usize>; 2];
-
 /// One picture, as it is written.
-pub struct Composition<'a> {
+struct Composition<'a> {
     index: usize,
-    pub is_tall: bool,
+    is_tall: bool,
     /// The direction in which links curve, and the figures that follow the cards.
     remarks: Vec<&'a str>,
     rows: Vec<Vec<&'a str>>,
-}
-
-/// A composition whose names have been looked up.
-#[derive(Clone, Debug, Default, PartialEq)]
-pub struct Grid {
-    /// The composition's place in its file.
-    pub index: usize,
-    pub tracks: Span,
-    /// The cards, figures and rings.
-    pub items: Vec<(Tree, Span)>,
-    /// Each group's index in the picture, its items and their span. Inner groups come first.
-    pub groups: Vec<(u16, Range<usize>, Span)>,
-    /// The figures that take no room.
-    pub followers: Vec<u16>,
-    pub flow: Option<Axis>,
 }
 
 /// Returns what a composition calls a figure. An empty note is only a gap, for which a grid has its dots.
@@ -52,8 +35,34 @@ pub fn figure_name(figure: &Figure) -> Option<&'static str> {
     })
 }
 
+impl Selection<'_> {
+    /// Returns the lab's compositions of one shape that suit the picture, each with the index of an arrangement of the
+    /// same cards.
+    pub fn composed(&self, is_tall: bool, liking: f64) -> Vec<(usize, Variant)> {
+        let request = self.request;
+        let mut all: Vec<(usize, Variant)> = Vec::new();
+        for composition in
+            Composition::read_all(request.composition).iter().filter(|it| it.is_tall == is_tall)
+        {
+            let grid = |(nth, arrangement)| {
+                Some((nth, composition.grid(&self.tree(arrangement, usize::MAX)?, request)?))
+            };
+            let Some((nth, grid)) = request.arrangements.iter().enumerate().find_map(grid) else { continue };
+            for (shape, _) in &RingShape::ALL[..RingShape::ELLIPSES] {
+                let items =
+                    grid.items.iter().map(|(it, span)| (with_ring_shape(it, Some(*shape)), span.clone()));
+                let tree = Tree::Grid(Box::new(Grid { items: items.collect(), ..grid.clone() }));
+                if all.last().is_none_or(|(_, last)| last.tree != tree) {
+                    all.push((nth, Variant { tree, liking }));
+                }
+            }
+        }
+        all
+    }
+}
+
 impl<'a> Composition<'a> {
-    pub fn read_all(text: &'a str) -> Vec<Self> {
+    fn read_all(text: &'a str) -> Vec<Self> {
         let mut all: Vec<Self> = Vec::new();
         for line in text.lines().filter(|line| !line.is_empty() && !line.starts_with("//")) {
             if let Some((shape, remarks)) = line.split_once(':') {
@@ -72,7 +81,7 @@ impl<'a> Composition<'a> {
     }
 
     /// Returns the grid for the contents of `tree`, if they are the ones that the composition names.
-    pub fn grid(&self, tree: &Tree, request: &LayoutRequest) -> Option<Grid> {
+    fn grid(&self, tree: &Tree, request: &LayoutRequest) -> Option<Grid> {
         let direction = |word: &&str| match *word {
             "right" => Some(Axis::Row),
             "down" => Some(Axis::Column),

@@ -1,9 +1,8 @@
 //! Measures and places a [`Grid`]. A column or a row is as large as what it holds. One that nothing has to itself is a
 //! *way* for messages, and the ways share the spare room.
 
-use super::composition::{Grid, Span};
 use super::flow::Flow;
-use super::tree::Tree;
+use super::tree::{Grid, Span, Tree};
 use crate::stage::layout::{Extent, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{PADDING, SPACE};

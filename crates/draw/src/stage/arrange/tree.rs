@@ -1,12 +1,12 @@
 //! The ways to arrange some of a picture: the lab's own arrangements, without what is left out, wrapped in
 //! several ways and with rings of several shapes.
 
-use super::composition::{Composition, Grid};
 use super::ring::{RingShape, even_places, places_of_shown};
 use super::{FigureRole, LayoutRequest};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::Point;
 use netsplit_sim::{Axis, Block, CardId, RingPlaces, Spacing};
+use std::ops::Range;
 
 /// The longest that a line of cards can be before it wraps, and how much each limit is liked.
 const WRAPS: [(usize, f64); 7] =
@@ -73,6 +73,24 @@ impl Tree {
     }
 }
 
+/// The columns and the rows that something covers.
+pub type Span = [Range<usize>; 2];
+
+/// A composition whose names have been looked up.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Grid {
+    /// The composition's place in its file.
+    pub index: usize,
+    pub tracks: Span,
+    /// The cards, figures and rings.
+    pub items: Vec<(Tree, Span)>,
+    /// Each group's index in the picture, its items and their span. Inner groups come first.
+    pub groups: Vec<(u16, Range<usize>, Span)>,
+    /// The figures that take no room.
+    pub followers: Vec<u16>,
+    pub flow: Option<Axis>,
+}
+
 /// One way to arrange something, and how much it is liked.
 #[derive(Clone, Debug)]
 pub struct Variant {
@@ -111,30 +129,6 @@ impl<'a> Selection<'a> {
         for (nth, arrangement) in self.request.arrangements.iter().enumerate() {
             for Variant { tree, liking } in self.variants_of(arrangement) {
                 all.push((nth, Variant { tree, liking: liking / (1.0 + ORDER_PENALTY * nth as f64) }));
-            }
-        }
-        all
-    }
-
-    /// Returns the lab's compositions of one shape that suit the picture, each with the index of an arrangement of the
-    /// same cards.
-    pub fn composed(&self, is_tall: bool, liking: f64) -> Vec<(usize, Variant)> {
-        let request = self.request;
-        let mut all: Vec<(usize, Variant)> = Vec::new();
-        for composition in
-            Composition::read_all(request.composition).iter().filter(|it| it.is_tall == is_tall)
-        {
-            let grid = |(nth, arrangement)| {
-                Some((nth, composition.grid(&self.tree(arrangement, usize::MAX)?, request)?))
-            };
-            let Some((nth, grid)) = request.arrangements.iter().enumerate().find_map(grid) else { continue };
-            for (shape, _) in &RingShape::ALL[..RingShape::ELLIPSES] {
-                let items =
-                    grid.items.iter().map(|(it, span)| (with_ring_shape(it, Some(*shape)), span.clone()));
-                let tree = Tree::Grid(Box::new(Grid { items: items.collect(), ..grid.clone() }));
-                if all.last().is_none_or(|(_, last)| last.tree != tree) {
-                    all.push((nth, Variant { tree, liking }));
-                }
             }
         }
         all
@@ -279,7 +273,7 @@ fn free_ring(tree: &Tree) -> Option<&[CardId]> {
     }
 }
 
-fn with_ring_shape(tree: &Tree, shape: Option<RingShape>) -> Tree {
+pub fn with_ring_shape(tree: &Tree, shape: Option<RingShape>) -> Tree {
     match (tree, shape) {
         (Tree::Ring { cards, places: RingPlaces::Free, figure, .. }, Some(shape)) => {
             Tree::Ring { cards: cards.clone(), places: RingPlaces::Free, shape, figure: *figure }
