@@ -28,8 +28,7 @@ macro_rules! common_tests {
             quick fault_models_target_only_roles_that_exist,
         }
         tests_from! { watching, $id:
-            shipping sentences_stay_true_until_they_have_been_read,
-            shipping the_opening_tells_each_milestone_when_it_first_occurs,
+            shipping beats_are_true_readable_and_leave_out_no_news,
             shipping the_subject_is_marked_and_no_label_flickers,
         }
         tests_from! { animation, $id:

@@ -85,12 +85,9 @@ pub fn the_lab_opens_on_its_subject(lab: &'static Lab) {
     let mut player = playback.player_mut();
     let first = player.timeline.story_line_count_at_playhead();
     let told = |player: &Player| {
-        let mut lines = player
-            .trace()
-            .story
-            .iter_from(first)
-            .take(player.timeline.story_line_count_at_playhead() - first);
-        lines.any(|told| told.line.has_id_or_milestone(subject))
+        let lines = player.trace().story.iter_from(first);
+        let mut reached = lines.take_while(|told| told.when.at <= player.current_instant().at);
+        reached.any(|told| told.line.has_id_or_milestone(subject))
     };
     let watched = watch(&mut player, 60_000 * MS, told);
     println!("{id}: {subject} after {watched:.1} s");

@@ -10,8 +10,8 @@ use netsplit_draw::stage::layout::Layout;
 use netsplit_draw::stage::messages::tokens::LabelHistory;
 use netsplit_draw::stage::primitives::shape::{Shape, Shapes};
 use netsplit_engine::lab::Lab;
-use netsplit_engine::player::{Player, StopReason, WORDS_PER_SECOND};
-use netsplit_sim::{Glyph, Health, NodeId, StoryRecord};
+use netsplit_engine::player::{Player, WORDS_PER_SECOND};
+use netsplit_sim::{Card, EventKind, NodeId, Note, Part, StoryRecord, When};
 use netsplit_test_kit::status::{Dice, random_fault};
 use netsplit_test_support::effort::{effort, first_seed};
 use std::collections::{BTreeMap, BTreeSet};
@@ -22,10 +22,12 @@ const FRAMES_PER_SECOND: u32 = 20;
 struct Shown {
     told: StoryRecord,
     text: String,
-    /// How the nodes that it names looked when it appeared.
-    looks: Vec<(Glyph, Health)>,
+    /// Its subject's card when it appeared.
+    card: Option<Card>,
     first_frame: u32,
     frames: u32,
+    /// The time at which it was last shown, in µs.
+    until: u64,
 }
 
 impl Shown {
@@ -42,102 +44,152 @@ fn seconds(frames: u32) -> f64 {
     f64::from(frames) / f64::from(FRAMES_PER_SECOND)
 }
 
-fn looks(player: &Player, told: &StoryRecord) -> Vec<(Glyph, Health)> {
-    let frame = player.frame();
-    let look = |node: NodeId| frame.nodes.get(node.index()).map(|it| (it.glyph, it.health));
-    told.line.named_nodes().filter_map(look).collect()
+/// Returns the card of the sentence's subject, without its countdowns.
+fn card(player: &Player) -> Option<Card> {
+    let picture = player.timeline.playhead.picture().filter(|_| !player.frame().is_swarm())?;
+    let mut card = picture.cards[player.subject()?.node?.index()].clone();
+    card.timeout = None;
+    for part in card.parts.iter_mut().chain(&mut card.footer) {
+        match part {
+            Part::Note(note) => *note = Note { since: None, until: None, ..note.clone() },
+            Part::Gauge(gauge) => gauge.running = None,
+            _ => {}
+        }
+    }
+    Some(card)
 }
 
-/// Plays until `is_over`, which is given the seconds so far, or until the run pauses. Returns the sentences that came
-/// and went, and the one that is still there.
-fn watch(player: &mut Player, is_over: impl Fn(&Player, f64) -> bool) -> (Vec<Shown>, Option<Shown>) {
+/// Plays for some seconds, and until the sentence has been read. Returns the sentences, none of which has outlived its
+/// subject's card. With `--nocapture`, this prints them.
+fn watch(player: &mut Player, length: f64) -> Vec<Shown> {
     let mut gone = Vec::new();
     let mut current: Option<Shown> = None;
     for frame in 0.. {
+        // A violation pauses playback, and then any sentence can be read.
+        player.pace.set_playing(true);
         let told = player.sentence();
         gone.extend(current.take_if(|shown| told.is_none_or(|told| !shown.is(told, player))));
         if let Some(told) = told {
-            let text = told.line.plain_text(player.node_titles());
-            let shown = current.get_or_insert(Shown {
+            let shown = current.get_or_insert_with(|| Shown {
                 told: told.clone(),
-                text,
-                looks: looks(player, told),
+                text: told.line.plain_text(player.node_titles()),
+                card: card(player),
                 first_frame: frame,
                 frames: 0,
+                until: 0,
             });
-            // A node that restarts boots just after its sentence.
-            let is_true = told.event.is_none() || shown.looks == looks(player, told);
-            assert!(is_true, "“{}” is out of date at {}", shown.text, player.current_instant());
+            assert_eq!(shown.card, card(player), "“{}” is out of date", shown.text);
             shown.frames += 1;
+            shown.until = player.current_instant().at;
         }
-        if is_over(player, seconds(frame))
-            || player.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND)) != StopReason::NotStopped
-        {
+        let is_over = current.as_ref().is_none_or(Shown::was_readable);
+        if seconds(frame) >= length && is_over {
             break;
         }
+        player.advance_by_real_seconds(1.0 / f64::from(FRAMES_PER_SECOND));
     }
-    (gone, current)
+    gone.extend(current);
+    for shown in &gone {
+        let [start, length] = [shown.first_frame, shown.frames].map(seconds);
+        let [from, to] = [shown.told.when.at, shown.until].map(|at| at as f64 / 1e3);
+        let mark = if shown.told.line.milestone.is_some() { '*' } else { ' ' };
+        let id = player.lab().about.id;
+        println!("{id} at {start:4.1} s for {length:4.1} s, {from:7.1} to {to:7.1} ms {mark} {}", shown.text);
+    }
+    gone
 }
 
-fn watch_for(player: &mut Player, seconds: f64) -> Vec<Shown> {
-    player.pace.set_playing(true);
-    watch(player, |_, watched| watched >= seconds).0
+/// Asserts that the lines from the index `first` on have no fault and no first milestone that the sentences skip.
+fn assert_news_is_told(player: &Player, first: usize, sentences: &[Shown]) {
+    let end = sentences.last().map(|shown| shown.told.when.at);
+    let story = &player.trace().story;
+    let mut seen = BTreeSet::new();
+    for told in story.iter_from(first).take_while(|told| Some(told.when.at) < end) {
+        let mut simultaneous = sentences.iter().map(|it| &it.told).filter(|it| it.when.at == told.when.at);
+        let is_fine = match told.line.milestone {
+            _ if told.event.is_none() => {
+                // From now on, a milestone from before the opening is no longer the first of its kind.
+                seen.extend(story.iter().take(first).filter_map(|it| Some(it.line.milestone?.id())));
+                simultaneous.any(|it| it.line.id == told.line.id)
+            }
+            // The reader's fault can interrupt a rest.
+            Some(milestone) if seen.insert(milestone.id()) => {
+                let mut earlier = sentences.iter().map(|it| &it.told).filter(|it| it.when.at <= told.when.at);
+                earlier.any(|it| it.line.milestone == Some(milestone))
+                    || simultaneous.any(|it| it.event.is_none())
+            }
+            _ => true,
+        };
+        assert!(is_fine, "“{}” at {} isn't told", told.line.plain_text(player.node_titles()), told.when);
+    }
 }
 
-/// With `--nocapture`, this prints what the reader is told.
-pub fn sentences_stay_true_until_they_have_been_read(lab: &'static Lab) {
-    let mut sentences = Vec::new();
+/// If a fault leads to a new kind of line, asserts that the sentences on the way there aren't those of the `unharmed`
+/// run, apart from first milestones.
+fn assert_fault_is_followed(player: &Player, unharmed: &mut Player, sentences: &[Shown]) {
+    let now = unharmed.current_instant();
+    let first = unharmed.timeline.story_line_count_at_playhead();
+    let world = unharmed.world();
+    let soon = now.at + 20 * world.network_config().delay_max;
+    let far = now.at + (400 * world.network_config().delay_max.max(1_000)).max(3 * world.longest_timeout());
+    unharmed.seek(When { at: far, events: now.events + 4_000 });
+    let usual: Vec<&StoryRecord> = unharmed.trace().story.iter_from(first).collect();
+    let kinds: BTreeSet<&str> = usual.iter().map(|told| told.line.id).collect();
+    let end = soon.min(unharmed.current_instant().at);
+    let mut lines = player.trace().story.iter_from(first).take_while(|told| told.when.at < end);
+    // A lab's choice of work isn't the doing of any node.
+    let is_handled = |event| player.trace().event(event).is_some_and(|it| it.kind != EventKind::Command);
+    let Some(sign) = lines.find(|told| told.event.is_some_and(is_handled) && !kinds.contains(told.line.id))
+    else {
+        return;
+    };
+    for shown in sentences.iter().filter(|it| it.told.event.is_some() && it.told.when < sign.when) {
+        let StoryRecord { when, line, .. } = &shown.told;
+        let mut earlier = player.trace().story.iter().take_while(|it| it.when < *when);
+        let is_first = line.milestone.is_some() && earlier.all(|it| it.line.milestone != line.milestone);
+        let is_usual = usual.iter().any(|it| it.when.at == when.at && it.line.id == line.id);
+        assert!(is_first || !is_usual, "“{}” has nothing to do with the fault", shown.text);
+    }
+}
+
+pub fn beats_are_true_readable_and_leave_out_no_news(lab: &'static Lab) {
+    let mut count = 0;
+    let mut hasty = Vec::new();
     for seed in first_seed()..first_seed() + effort(3, 10) {
         let playback = opened(lab);
         let mut player = playback.player_mut();
         player.narrator.omit_remedy();
+        let first = player.timeline.story_line_count_at_playhead();
         let mut dice = Dice(seed + lab.about.id.bytes().map(u64::from).sum::<u64>());
-        sentences.extend(watch_for(&mut player, 25.0 + dice.below(5) as f64));
-        for _ in 0..2 {
+        let calm = if seed == first_seed() { 60 } else { 5 + dice.below(25) };
+        let mut sentences = watch(&mut player, calm as f64);
+        for is_first in [true, false] {
             let fault = random_fault(player.world(), &mut dice);
+            let mut unharmed = player.clone_with_current_branch_only();
             let lines = player.timeline.story_line_count_at_playhead();
-            // Without an effect, an action leaves a sentence that has been partly read.
-            if player.act(&fault).is_ok() && player.timeline.story_line_count_at_playhead() > lines {
-                sentences.extend(watch_for(&mut player, 15.0));
+            player.act(&fault).expect("the fault is valid");
+            if player.timeline.story_line_count_at_playhead() > lines {
+                let later = watch(&mut player, 15.0);
+                // After a second fault, the consequences of the first can still be told.
+                if is_first {
+                    assert_fault_is_followed(&player, &mut unharmed, &later);
+                }
+                sentences.extend(later);
             }
         }
+        assert_news_is_told(&player, first, &sentences);
+        count += sentences.len();
+        hasty.extend(sentences.into_iter().filter(|it| !it.was_readable()).map(|it| it.text));
     }
-    for shown in &sentences {
-        let [start, length] = [shown.first_frame, shown.frames].map(seconds);
-        let mark = if shown.told.line.milestone.is_some() { '*' } else { ' ' };
-        println!("{} at {start:4.1} s for {length:4.1} s {mark} {}", lab.about.id, shown.text);
-    }
-    let hasty: Vec<&str> =
-        sentences.iter().filter(|it| !it.was_readable()).map(|it| it.text.as_str()).collect();
-    assert!(sentences.len() >= 2, "the lab is nearly silent");
-    assert!(hasty.len() * 20 <= sentences.len(), "of {}, these go too soon: {hasty:#?}", sentences.len());
-}
-
-pub fn the_opening_tells_each_milestone_when_it_first_occurs(lab: &'static Lab) {
-    let playback = opened(lab);
-    let mut player = playback.player_mut();
-    player.narrator.omit_remedy();
-    let first = player.timeline.story_line_count_at_playhead();
-    let opening = player.current_instant();
-    let (gone, current) = watch(&mut player, |_, watched| watched >= 40.0);
-    let shown: Vec<&StoryRecord> = gone.iter().chain(&current).map(|shown| &shown.told).collect();
-    let end = shown.last().map(|told| told.when);
-    let earlier = shown.iter().take_while(|told| told.when <= opening);
-    let mut seen: BTreeSet<&str> = earlier.filter_map(|told| Some(told.line.milestone?.id())).collect();
-    for (_, told) in player.trace().story_lines(first..usize::MAX).take_while(|(_, it)| Some(it.when) < end) {
-        let Some(milestone) = told.line.milestone.filter(|milestone| seen.insert(milestone.id())) else {
-            continue;
-        };
-        let is_told =
-            shown.iter().any(|it| it.when.at == told.when.at && it.line.milestone == Some(milestone));
-        assert!(is_told, "“{}” at {} isn't told", told.line.plain_text(player.node_titles()), told.when);
-    }
+    assert!(count >= 2, "the lab is nearly silent");
+    assert!(hasty.len() * 20 <= count, "of {count}, these go too soon: {hasty:#?}");
 }
 
 /// Draws a frame as the page does.
 pub fn next_frame(player: &Player, layout: &Layout, labels: LabelHistory) -> Drawing {
     let moment = player.moment();
-    let light = Highlights { subject: player.subject(), ..Highlights::default() };
+    let light =
+        Highlights { subject: player.subject(), is_narrated: player.is_narrated(), ..Highlights::default() };
     let picture = staged(&moment);
     let cuts = Cuts::default();
     let stage = Stage {

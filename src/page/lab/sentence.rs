@@ -104,7 +104,8 @@ fn time_label(told: &StoryRecord) -> String {
 /// Labels a line that could be mistaken for a part of the reader's request.
 fn label_of(player: &Player, own: Option<&OwnAction<'_>>, record: &StoryRecord) -> Option<String> {
     let mut own_lines = own.iter().flat_map(|own| own.step.into_iter().chain(own.outcome));
-    if record.event.is_none() || own_lines.any(|told| std::ptr::eq(told, record)) {
+    let is_about_fault = record.event.is_none() || player.narrator.tells_consequence(&player.timeline);
+    if is_about_fault || own_lines.any(|told| std::ptr::eq(told, record)) {
         None
     } else if queries::is_about_automatic_request(&player.timeline, record)
         || own?.is_about_another_request(&player.timeline, record)

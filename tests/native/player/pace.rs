@@ -10,6 +10,7 @@ use netsplit_kit::script::cut;
 use netsplit_sim::{Input, MS, NodeId, ServiceState, Settings, When};
 use netsplit_survival::Survey;
 use netsplit_test_support::runs::player_of;
+use std::collections::BTreeSet;
 
 #[test]
 fn a_violation_pauses_the_run_where_it_happens() {
@@ -104,17 +105,34 @@ fn a_slow_machine_shows_the_same_run_more_slowly() {
     assert!(!slow.pace.is_throttled() && (slow.pace.speed() - 1.0).abs() < 1e-9, "{}", slow.pace.speed());
 }
 
+/// Plays until `is_done`. Returns the seconds without a sentence, and the kinds of sentence on the way.
+fn follow(player: &mut Player, is_done: impl Fn(&Player) -> bool) -> (f64, BTreeSet<&'static str>) {
+    let mut silence = 0.0;
+    let mut kinds = BTreeSet::new();
+    let is_reached = watch(player, 30.0, |player| {
+        match player.sentence().filter(|_| !is_done(player)) {
+            Some(told) => kinds.extend([told.line.id]),
+            None => silence += FRAME,
+        }
+        is_done(player)
+    });
+    assert!(is_reached, "it got to {}, and told {kinds:?}", player.current_instant());
+    (silence, kinds)
+}
+
 fn assert_consequence(player: &mut Player, action: &Input, milestones: &[&str]) {
     let context = format!("{:?}: {action:?} at {}", player.lab(), player.current_instant());
     player.act(action).expect("the action is possible");
     assert!(player.sentence().is_some_and(|told| told.event.is_none()), "{context} isn't told");
     let is_shown = |player: &Player| milestones.iter().any(|id| says(player, id));
-    assert!(watch(player, 5.0, is_shown), "{context} has no consequence in time");
+    let (silence, kinds) = follow(player, is_shown);
+    // The fault and its first signs come before it.
+    assert!(silence < 3.0 && kinds.len() <= 4, "{context}: {silence:.1} s of silence, and {kinds:?}");
     assert!(!watch(player, 1.5, |player| !is_shown(player)), "{context}: its consequence can't be read");
 }
 
 #[test]
-fn a_new_leader_is_shown_within_five_seconds_of_a_crash_or_a_partition() {
+fn a_crash_or_a_partition_leads_straight_to_the_new_leader() {
     for at in (1_000..1_400).step_by(37) {
         let playback = opened("raft");
         let mut player = playback.player_mut();
@@ -134,7 +152,7 @@ fn playback_says_that_it_hurries_through_a_timeout_but_not_through_a_flight() {
     let playback = opened("raft");
     let mut player = playback.player_mut();
     let is_hurrying = |player: &Player| player.pace.is_hurrying(&player.timeline);
-    assert!(watch(&mut player, 10.0, |player| says(player, "raft.appends")));
+    assert!(watch(&mut player, 10.0, |player| says(player, "raft.stores")));
     assert!(!watch(&mut player, 1.0, is_hurrying));
     let leader = with_role(&player, "leader")[0];
     player.act(&Input::Crash(leader)).expect("the node exists");
@@ -142,7 +160,7 @@ fn playback_says_that_it_hurries_through_a_timeout_but_not_through_a_flight() {
 }
 
 #[test]
-fn a_view_change_is_shown_within_five_seconds() {
+fn a_crash_leads_straight_to_the_view_change() {
     let playback = opened("pbft");
     let mut player = playback.player_mut();
     player.seek_time(1_500 * MS);
@@ -162,7 +180,7 @@ fn a_takeover_is_shown_although_the_recovery_ends_later() {
 }
 
 #[test]
-fn a_blocked_bank_is_shown_within_five_seconds() {
+fn a_crash_leads_straight_to_the_blocked_bank() {
     let playback = opened("two-phase-commit");
     let mut player = playback.player_mut();
     player.seek_time(4_200 * MS);
@@ -173,19 +191,13 @@ fn a_blocked_bank_is_shown_within_five_seconds() {
     assert_consequence(&mut player, &Input::Crash(NodeId(0)), &["blocked"]);
 }
 
-/// Returns how much further Raft gets than at the plain automatic speed, some time after `crashes` crashes.
-fn speedup_after(crashes: usize) -> f64 {
+#[test]
+fn lines_that_are_no_news_make_a_run_at_most_a_quarter_longer() {
     let [following, plain] = [true, false].map(|follows_reader| {
         let playback = opened("raft");
         let mut player = playback.player_mut();
         player.pace.set_follows_reader(follows_reader);
-        player.seek_time(1_000 * MS);
-        for node in
-            [with_role(&player, "leader"), with_role(&player, "follower")].concat().into_iter().take(crashes)
-        {
-            player.act(&Input::Crash(node)).expect("the node exists");
-        }
-        assert!(watch(&mut player, 200.0, |player| player.current_instant().at > 2_000 * MS));
+        assert!(watch(&mut player, 200.0, |player| player.current_instant().at > 1_000 * MS));
         let mut seconds = 0.0;
         assert!(watch(&mut player, 200.0, |player| {
             seconds += FRAME;
@@ -193,18 +205,7 @@ fn speedup_after(crashes: usize) -> f64 {
         }));
         seconds
     });
-    plain / following
-}
-
-#[test]
-fn sentences_that_could_be_skipped_make_a_run_at_most_half_as_long_again() {
-    let speedup = speedup_after(0);
-    assert!((1.0 / 1.5..1.0).contains(&speedup), "{speedup}");
-}
-
-#[test]
-fn elections_that_cannot_succeed_pass_quickly() {
-    assert!(speedup_after(3) > 2.0 * speedup_after(0));
+    assert!((1.0..1.25).contains(&(following / plain)), "{following} s instead of {plain} s");
 }
 
 #[test]
@@ -217,7 +218,8 @@ fn clients_do_not_wait_for_long_after_a_failover() {
     let is_served = |player: &Player| {
         (5..7).all(|client| queries::waiting_since(&player.timeline, NodeId(client)).is_none())
     };
-    assert!(watch(&mut player, 15.0, is_served));
+    let (silence, _) = follow(&mut player, is_served);
+    assert!(silence < 4.0, "{silence}");
 }
 
 #[test]
@@ -277,7 +279,8 @@ fn a_row_of_the_table_reaches_its_failover_within_seconds_despite_real_timeouts(
     playback.handle_msg(Side::Left, Msg::Watch { run: Box::new(run), name: "row".to_owned(), from });
     let mut player = playback.player_mut();
     let has_failed_over = |player: &Player| with_role(player, "primary").iter().any(|node| node.0 > 0);
-    assert!(watch(&mut player, 15.0, has_failed_over), "it got to {} µs", player.current_instant().at);
+    let (silence, kinds) = follow(&mut player, has_failed_over);
+    assert!(silence < 4.0, "{silence} s of silence, and {kinds:?}");
     assert!(player.current_instant().at > crash + 7_000 * MS);
 }
 
@@ -292,8 +295,7 @@ fn a_seek_ends_the_hurry_towards_a_consequence() {
         if seeks {
             player.seek_to_end();
         }
-        watch(&mut player, 3.0, |_| false);
-        player.current_instant().at
+        watch(&mut player, 5.0, |player| player.narrator.tells_consequence(&player.timeline))
     });
-    assert!(sought < hurried, "{sought} µs after a seek, {hurried} µs without");
+    assert!(hurried && !sought);
 }

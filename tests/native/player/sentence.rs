@@ -1,9 +1,11 @@
-//! Tests that the narrator's sentence is true of the picture, and stays long enough to be read.
+//! Tests the narrator's beats in particular runs. `tests/labs/watching.rs` tests them in every lab.
 
 use super::{FRAME, opened, says, watch, with_role};
 use netsplit_catalogue::{link, resolve};
-use netsplit_engine::player::{Player, SpeedMode, queries};
+use netsplit_engine::player::{Player, PlayerPair, Side, SpeedMode, StepSize, WORDS_PER_SECOND};
+use netsplit_engine::scenario::preset;
 use netsplit_sim::{Input, MS, NodeId};
+use netsplit_test_support::runs::lab;
 
 #[test]
 fn a_process_is_said_to_enter_the_critical_section_only_while_it_is_inside() {
@@ -57,19 +59,23 @@ fn agreement_is_not_told_once_any_node_has_moved_on() {
 }
 
 #[test]
-fn a_fixed_speed_neither_holds_the_picture_nor_lets_the_sentence_lag() {
+fn a_fixed_speed_neither_holds_the_picture_nor_lets_a_sentence_outlast_its_flight() {
     let playback = opened("raft");
     let mut player = playback.player_mut();
-    player.pace.set_mode(SpeedMode::Fixed(-1.0));
-    player.act(&Input::Crash(NodeId(0))).expect("the node exists");
+    player.pace.set_mode(SpeedMode::Fixed(-2.0));
+    let mut frames = 0;
     let mut expected = player.timeline.playhead.time_us();
     watch(&mut player, 10.0, |player| {
-        expected += FRAME * 1e5;
+        expected += FRAME * 1e4;
         assert!((player.timeline.playhead.time_us() - expected).abs() < 1.0);
-        let latest = queries::latest_story_line(&player.timeline).expect("the crash has a line");
-        assert!(player.sentence().is_none_or(|told| told.when == latest.when));
+        if let Some(event) = player.sentence().and_then(|told| told.event) {
+            let mut sent = player.trace().messages_sent_by(event).filter(|(_, it)| !it.style.routine);
+            assert!(sent.all(|(_, it)| it.ends > player.current_instant().at));
+            frames += 1;
+        }
         false
     });
+    assert!(f64::from(frames) * FRAME > 3.0);
 }
 
 #[test]
@@ -121,4 +127,67 @@ fn a_new_sentence_redraws_the_page_even_if_no_event_has_happened() {
         false
     });
     assert!(changes > 3, "{changes}");
+}
+
+#[test]
+fn simultaneous_faults_are_told_in_turn_while_the_picture_rests() {
+    let playback = opened("raft");
+    let mut player = playback.player_mut();
+    player.seek_time(1_000 * MS);
+    let nodes = [NodeId(1), NodeId(2)];
+    for node in nodes {
+        player.act(&Input::Crash(node)).expect("the node exists");
+    }
+    let is_about = |player: &Player, node| player.subject().is_some_and(|it| it.node == Some(node));
+    assert!(!watch(&mut player, 1.6, |player| !is_about(player, nodes[0])));
+    assert_eq!(player.current_instant().at, 1_000 * MS);
+    assert!(watch(&mut player, 0.5, |player| is_about(player, nodes[1])));
+    assert!(!watch(&mut player, 1.6, |player| !is_about(player, nodes[1])));
+}
+
+#[test]
+fn a_still_picture_has_its_sentence_until_the_first_message_arrives() {
+    let playback = opened("dns");
+    let mut player = playback.player_mut();
+    assert!(player.step_forward(StepSize::Story));
+    let id = player.sentence().expect("a step goes to a line").line.id;
+    let event = player.current_instant().events;
+    let arrival = player.trace().messages_sent_by(event).next().expect("the resolver asks a server").1.ends;
+    player.seek_time(arrival - 1);
+    assert!(says(&player, id));
+    player.seek_time(arrival);
+    assert!(!says(&player, id));
+}
+
+#[test]
+fn a_comparison_holds_both_sides_until_either_has_been_read() {
+    let labs = ["two-phase-commit", "three-phase-commit"].map(lab);
+    let runs = labs.map(|lab| preset::from_opening(lab).expect("the lab has its opening scene"));
+    let (pair, _) = PlayerPair::from_scenarios(labs, &runs).expect("the openings are valid");
+    pair.for_both(|player| {
+        player.pace.set_follows_reader(true);
+        player.pace.set_playing(true);
+        player.narrator.begin_in_silence(&player.timeline);
+    });
+    let mut shown = [(String::new(), 0.0), (String::new(), 0.0)];
+    let mut count = 0;
+    for _ in 0..1_200 {
+        pair.tick(FRAME);
+        assert_eq!(
+            pair.player(Side::Left).current_instant().at,
+            pair.player(Side::Right).current_instant().at
+        );
+        for (side, (text, seconds)) in Side::BOTH.into_iter().zip(&mut shown) {
+            let player = pair.player(side);
+            let now = player.sentence().map_or_default(|told| told.line.plain_text(player.node_titles()));
+            if now != *text {
+                assert!(*seconds >= text.split_whitespace().count() as f64 / WORDS_PER_SECOND, "{text}");
+                count += usize::from(!text.is_empty());
+                *text = now;
+                *seconds = 0.0;
+            }
+            *seconds += FRAME;
+        }
+    }
+    assert!(count >= 5, "{count}");
 }

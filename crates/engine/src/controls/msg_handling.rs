@@ -2,9 +2,8 @@
 
 use super::no_effect::explain_action;
 use super::{Msg, Notice, Playback, Selection, Tool, by_hand, notice, sites};
-use crate::player::{Player, Side, StopReason};
-use crate::scenario::Scenario;
-use netsplit_sim::{Input, Micros, When};
+use crate::player::{Side, StopReason};
+use netsplit_sim::{Input, Micros};
 use netsplit_text::{t, tr};
 
 impl Playback {
@@ -70,7 +69,7 @@ impl Playback {
             Msg::Watch { run, name, from } => {
                 let lab = self.player().lab();
                 match self.play_scenario_as_new_branch(lab, &run, name, from) {
-                    Ok(()) => watch_fault(&mut self.player_mut(), &run, from),
+                    Ok(()) => self.player_mut().seek(from),
                     Err(why) => self.show_error(format!("{why}.")),
                 }
             }
@@ -217,13 +216,5 @@ fn end_finished_task(playback: &mut Playback, side: Side, msg: &Msg) {
     playback.close_action_bar_if_done(msg);
     if playback.tool == Tool::Kill && msg.starts_another_task() {
         playback.put_tool_away();
-    }
-}
-
-/// Goes to `from`, and from there hurries through the timeouts that follow the run's fault.
-fn watch_fault(player: &mut Player, run: &Scenario, from: When) {
-    player.seek(from);
-    if let Some(at) = run.first_fault_at() {
-        player.pace.expect_fault_at(at);
     }
 }

@@ -2,8 +2,8 @@
 //! those above it:
 //!
 //! - The [`Timeline`] holds the branches and the playhead. It seeks, acts and undoes.
-//! - The [`Pace`] decides which instant to show next.
-//! - The [`Narrator`] chooses the sentence and the status.
+//! - The [`Pace`] finds the usual speed, and where to pause.
+//! - The [`Narrator`] cuts the run into beats, fits the speed to them, and finds the status.
 //!
 //! [`Player`] does whatever concerns more than one part, and [`queries`] has the functions that only read a run.
 

@@ -117,7 +117,7 @@ impl PlayerPair {
         if !self.is_playing() {
             return [StopReason::NotStopped; 2];
         }
-        let met = Tick::run_both([
+        let met = Tick::run([
             self.player_mut(Side::Left).tick(seconds),
             self.player_mut(Side::Right).tick(seconds),
         ]);

@@ -201,12 +201,17 @@ impl Player {
         self.narrator.names(&self.timeline)
     }
 
-    /// Returns the line of the story to show beside the picture, if there is one that is still true.
+    /// Returns the line of the story that the picture shows. Between beats, there is none.
     pub fn sentence(&self) -> Option<&StoryRecord> {
         self.narrator.sentence(&self.timeline, &self.pace)
     }
 
-    /// Returns what that sentence is about.
+    /// Whether playback follows the sentences, so that the stage can leave the telling to them.
+    pub fn is_narrated(&self) -> bool {
+        self.pace.is_playing() && self.pace.waits_for_reader()
+    }
+
+    /// Returns what the sentence is about.
     pub fn subject(&self) -> Option<Subject> {
         self.narrator.subject(&self.timeline, &self.pace)
     }
@@ -256,7 +261,7 @@ impl Player {
         if !self.pace.is_playing() {
             return StopReason::NotStopped;
         }
-        let met = self.tick(seconds).run();
+        let [met] = Tick::run([self.tick(seconds)]);
         if met != StopReason::NotStopped {
             self.pace.set_playing(false);
         }
@@ -319,7 +324,7 @@ impl Player {
         match self.timeline.catch_up()? {
             CatchUpProgress::UnderWay => None,
             CatchUpProgress::Jumped => {
-                self.after_jump();
+                self.pace.after_jump();
                 None
             }
             CatchUpProgress::Arrived(arrival) => {
@@ -347,12 +352,7 @@ impl Player {
     /// A seek replaces any that is still in progress.
     fn after_seek(&mut self) {
         self.sequel = None;
-        self.after_jump();
-    }
-
-    fn after_jump(&mut self) {
         self.pace.after_jump();
-        self.narrator.after_jump();
     }
 }
 
@@ -375,14 +375,14 @@ impl Player {
 
     /// Applies a valid input, and returns whether it had any effect.
     pub(super) fn apply(&mut self, action: &str, input: &Input, is_fork: bool) -> bool {
-        let has_effect = self.timeline.act(action, input, is_fork, self.has_cues());
-        self.pace.after_action(&self.timeline, input);
-        self.narrator.after_action(&self.timeline, &self.pace);
-        has_effect
+        self.narrator.narration.notice_jump(&self.timeline);
+        self.pace.hurry_replay_until(None);
+        self.timeline.act(action, input, is_fork, self.has_cues())
     }
 
     /// Keeps the branches and the script in step with a partner, on whose side alone `input` is valid.
     pub(super) fn leave_out(&mut self, action: &str, input: &Input, is_fork: bool) {
+        self.narrator.narration.forget();
         self.timeline.act_without_input(action, is_fork);
         self.timeline.hand_over(input, self.has_cues());
     }

@@ -1,10 +1,10 @@
-//! One frame of playback. The pace proposes an instant, the narrator can slow it down for a sentence, and the
-//! timeline goes there.
+//! One frame of playback. The pace proposes a speed, the narrator fits it to the present beat, and the timeline goes
+//! to the resulting instant.
 
 use super::narrator::Narrator;
 use super::pace::{Pace, Speed, Stop, StopReason, TICK_MAX_SECONDS};
 use super::timeline::{RUN_EVENTS_MAX, Timeline};
-use netsplit_sim::When;
+use netsplit_sim::{Micros, When};
 
 pub struct Tick<'a> {
     timeline: &'a mut Timeline,
@@ -24,65 +24,53 @@ impl<'a> Tick<'a> {
         Tick { timeline, pace, narrator, seconds: seconds.clamp(0.0, TICK_MAX_SECONDS) }
     }
 
-    /// Advances one run, and returns the reason to pause, if any.
-    pub fn run(mut self) -> StopReason {
-        if self.is_recording_full() {
-            return StopReason::RecordingFull;
+    /// Advances the runs to the same time, at the speed of the slowest. Returns each one's reason to pause, if any.
+    pub fn run<const N: usize>(mut ticks: [Self; N]) -> [StopReason; N] {
+        if ticks.iter().any(|tick| tick.timeline.current_instant().events >= RUN_EVENTS_MAX) {
+            return [StopReason::RecordingFull; N];
         }
-        let wish = self.wanted_speed();
-        let target = self.target_time_us(wish);
-        let stop = self.pace.next_stop(self.timeline, target);
-        self.pace.advance(self.timeline, target, target, stop.map(|(when, _)| when));
-        self.finish(stop)
-    }
+        let wishes = ticks.each_mut().map(Tick::wanted_speed);
+        let speed = wishes.into_iter().fold(Speed::steady(f64::INFINITY), Speed::slower);
+        let earliest = |times: [f64; N]| times.into_iter().fold(f64::INFINITY, f64::min);
+        let wished =
+            earliest(ticks.each_mut().map(|it| it.pace.target_time_us(it.timeline, speed, it.seconds)));
 
-    /// Advances two runs to the same time, at the slower one's speed.
-    pub fn run_both(mut ticks: [Self; 2]) -> [StopReason; 2] {
-        if ticks.iter().any(Tick::is_recording_full) {
-            return [StopReason::RecordingFull; 2];
-        }
-        let [left, right] = ticks.each_mut().map(Tick::wanted_speed);
-        let wish =
-            Speed { factor: left.factor.min(right.factor), until_us: left.until_us.min(right.until_us) };
-        let [left, right] = ticks.each_mut().map(|tick| tick.target_time_us(wish));
-        let target = left.min(right);
-        let stops = ticks.each_mut().map(|tick| tick.pace.next_stop(tick.timeline, target));
+        let stops = ticks.each_mut().map(|tick| tick.pace.next_stop(tick.timeline, wished));
+        let until = stops.iter().flatten().map(|(when, _)| when.at).fold(wished as Micros, Micros::min);
+        let bounds =
+            ticks.each_mut().map(|tick| tick.narrator.narration.plan(tick.timeline, tick.pace, until));
+        let target = bounds.iter().flatten().map(|when| when.at as f64).fold(wished, f64::min);
+        // A stop wins over a beat that rests at the same time, or the next tick would already be past it.
+        let stops = stops.map(|stop| stop.filter(|(when, _)| when.at <= target as Micros));
         let first = stops.iter().flatten().map(|(when, _)| when.at).min();
-        // Each side has an event budget per tick, so advance only as far as both can get.
-        let [left, right] =
-            ticks.each_ref().map(|tick| tick.pace.time_within_budget_us(tick.timeline, target));
-        let reached = left.min(right);
+
+        // Each run has an event budget per tick, so advance only as far as all can get.
+        let reach = |tick: &Self| tick.pace.time_within_budget_us(tick.timeline, target);
+        let reached = if N == 1 { target } else { earliest(ticks.each_ref().map(reach)) };
         std::array::from_fn(|side| {
             let tick = &mut ticks[side];
+            let from = tick.timeline.playhead.time_us();
             let own = stops[side].map(|(when, _)| when).filter(|when| Some(when.at) == first);
-            tick.pace.advance(tick.timeline, reached, target, own.or(first.map(When::after_all_events_at)));
+            let stop = own.or(first.map(When::after_all_events_at));
+            tick.pace.advance(tick.timeline, reached.max(from), target, stop, bounds[side]);
+            let usual_seconds = (tick.timeline.playhead.time_us() - from) / 1e6 / tick.pace.usual_speed();
+            tick.narrator.narration.after_tick(tick.timeline, tick.seconds, usual_seconds);
             tick.finish(stops[side])
         })
     }
 
-    fn is_recording_full(&self) -> bool {
-        self.timeline.current_instant().events >= RUN_EVENTS_MAX
-    }
-
     fn wanted_speed(&mut self) -> Speed {
-        self.pace.wanted_speed(self.timeline, |timeline, pace| self.narrator.status(timeline, pace).state)
-    }
-
-    fn target_time_us(&mut self, wish: Speed) -> f64 {
-        let limit = self.narrator.speed_limit(self.timeline, self.pace);
-        self.pace.target_time_us(self.timeline, wish, limit, self.seconds)
+        let state = |timeline: &Timeline, pace: &Pace| self.narrator.status(timeline, pace).state;
+        let usual = self.pace.wanted_speed(self.timeline, self.seconds, state);
+        self.narrator.narration.speed(self.timeline, self.pace, usual)
     }
 
     /// Returns the reason, if any, to pause after a tick that was due to end at `stop`.
     fn finish(&mut self, stop: Option<Stop>) -> StopReason {
-        let seconds = self.seconds * self.pace.haste();
-        self.pace.finish_tick(self.timeline, seconds, |timeline, pace| self.narrator.service(timeline, pace));
-        // Haste speeds up the run, but not the reader.
-        self.narrator.after_tick(self.timeline, self.pace, self.seconds);
         let here = self.timeline.current_instant();
         match stop {
             Some((when, why)) if when == here || when == When::after_all_events_at(here.at) => {
-                self.narrator.after_stop(self.timeline);
+                self.narrator.narration.after_stop(self.pace, why);
                 why
             }
             _ if self.timeline.world().is_stuck() => StopReason::Stuck,

@@ -109,13 +109,11 @@ pub(super) fn until(at: Micros) -> WaitCondition {
     WaitCondition { aim: None, since: 0, until: at }
 }
 
-/// Returns a copy of the run that reacts to actions as the page's does.
+/// Returns a copy of the run that reacts to actions as the page's does, but waits for no sentence.
 pub(super) fn copy(player: &Player) -> Player {
     let mut trial = player.clone_with_current_branch_only();
     trial.pace.set_cues(Cues::Pace);
-    trial.pace.set_follows_reader(true);
     trial.narrator.omit_remedy();
-    trial.narrator.omit_sentences();
     trial
 }
 

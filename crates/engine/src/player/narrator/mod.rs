@@ -1,29 +1,30 @@
 //! The narrator: what the reader is told about the instant shown. That is a sentence from the story, the status,
 //! and the names of the nodes in both.
 
+mod beat;
+mod consequences;
 mod course;
+mod narration;
+mod news;
 mod own_action;
 mod own_action_cache;
 mod prospect;
 mod request_name;
 mod sampling;
-mod sentence;
 mod status;
 mod trail;
-mod truth;
 
+pub use narration::WORDS_PER_SECOND;
 pub use own_action::{Fate, Followed, OwnAction};
 pub(crate) use sampling::is_status_log_behind;
-pub use sentence::WORDS_PER_SECOND;
 pub use status::StatusReport;
 
-use super::pace::{Pace, Speed};
-use super::queries::is_about_automatic_request;
+use super::pace::Pace;
 use super::timeline::{Stretch, Timeline};
 use crate::moment::{NodeNames, Subject};
+use narration::Narration;
 use netsplit_sim::{NodeId, Picture, ServiceState, Status, StoryRecord, When};
 use own_action_cache::OwnActionCache;
-use sentence::Narration;
 use status::StatusCache;
 use std::rc::Rc;
 
@@ -37,10 +38,9 @@ pub trait Wording {
 
 #[derive(Default)]
 pub struct Narrator {
-    narration: Narration,
+    pub(super) narration: Narration,
     status: StatusCache,
     own_action: OwnActionCache,
-    omits_sentences: bool,
     is_status_hidden: bool,
     wording: Option<Rc<dyn Wording>>,
     /// Friendly names that a lesson has given to nodes.
@@ -71,29 +71,25 @@ impl Narrator {
 
     /// Returns a counter that increases whenever the sentence, the names or the status's visibility change.
     pub(super) fn revision(&self) -> u64 {
-        self.revision
+        self.revision + self.narration.revision
     }
 }
 
 /// The sentence.
 impl Narrator {
-    /// In a still picture, the reader's request comes before other requests.
     pub(super) fn sentence<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<&'a StoryRecord> {
-        let sentence = self.narration.sentence(timeline);
-        if self.narration.is_chosen(timeline) {
-            return sentence;
-        }
-        let Some(own) = self.own_action(timeline, pace) else { return sentence };
-        let is_about_other_request = |told: &&StoryRecord| {
-            is_about_automatic_request(timeline, told) || own.is_about_another_request(timeline, told)
-        };
-        sentence.filter(|told| !is_about_other_request(told)).or(own.step).or(sentence)
+        self.narration.sentence(timeline, pace)
+    }
+
+    /// Whether the sentence is about a consequence of the latest fault or repair.
+    pub fn tells_consequence(&self, timeline: &Timeline) -> bool {
+        self.narration.tells_consequence(timeline)
     }
 
     pub(super) fn subject(&self, timeline: &Timeline, pace: &Pace) -> Option<Subject> {
         let told = self.sentence(timeline, pace)?;
         let event = told.event.map(|events| When { at: told.when.at, events });
-        Some(Subject { node: truth::subject_of(told), event })
+        Some(Subject { node: beat::subject_of(told), event })
     }
 
     pub(super) fn own_action<'a>(&self, timeline: &'a Timeline, pace: &Pace) -> Option<OwnAction<'a>> {
@@ -102,50 +98,13 @@ impl Narrator {
             return None;
         }
         let report = self.status_report(timeline, pace)?;
-        self.own_action.find(
-            timeline,
-            self.narration.sentence(timeline),
-            &report.service,
-            self.status.reach(),
-        )
-    }
-
-    /// Stops choosing sentences and waiting for them, in a copy of a run that nobody reads.
-    pub fn omit_sentences(&mut self) {
-        self.omits_sentences = true;
-    }
-
-    /// See [`Narration::speed_limit`].
-    pub(super) fn speed_limit(&self, timeline: &Timeline, pace: &Pace) -> Speed {
-        if self.omits_sentences {
-            Speed::steady(f64::INFINITY)
-        } else {
-            self.narration.speed_limit(timeline, pace)
-        }
-    }
-
-    pub(super) fn after_tick(&mut self, timeline: &Timeline, pace: &Pace, seconds: f64) {
-        let is_new = !self.omits_sentences && self.narration.choose(timeline, pace, seconds);
-        self.revision += u64::from(is_new);
-    }
-
-    pub(super) fn after_action(&mut self, timeline: &Timeline, pace: &Pace) {
-        self.narration.after_action(timeline);
-        self.after_tick(timeline, pace, 0.0);
-    }
-
-    pub(super) fn after_stop(&mut self, timeline: &Timeline) {
-        self.narration.catch_up(timeline);
+        self.own_action.find(timeline, self.sentence(timeline, pace), &report.service, self.status.reach())
     }
 
     /// Shows no sentence until playback has chosen one. A run that starts by itself leaves no time to read the
     /// story's latest line.
     pub fn begin_in_silence(&mut self, timeline: &Timeline) {
-        self.narration = Narration::silent(timeline);
-    }
-
-    pub(super) fn after_jump(&mut self) {
-        self.narration = Narration::default();
+        self.narration.begin_in_silence(timeline);
     }
 }
 

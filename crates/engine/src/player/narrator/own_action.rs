@@ -7,8 +7,7 @@
 use super::course::{Course, follow, follow_command, is_conclusion};
 use super::prospect::{Prospect, Subject};
 use super::request_name::RequestNames;
-use super::trail::{EVENTS_MAX, Trail, is_client, lines_of_events};
-use super::truth::{is_still_true, items, share_an_item};
+use super::trail::{EVENTS_MAX, Trail, is_client, items, lines_of_events, share_an_item};
 use crate::player::input_kinds::{is_repair, is_work};
 use crate::player::queries::USUAL_DELAYS;
 use crate::player::timeline::Timeline;
@@ -67,7 +66,7 @@ pub struct Followed<Line> {
     pub headline: String,
     /// The line of the story that tells how it ended.
     pub outcome: Option<Line>,
-    /// While a request is under way, the sentence about it, if there is one that is still true.
+    /// While a request is under way, the sentence, if that is about it.
     pub step: Option<Line>,
     /// While a request is under way, the node that made it.
     pub requester: Option<NodeId>,
@@ -144,7 +143,6 @@ pub fn recent_actions(timeline: &Timeline) -> Vec<(usize, &TimedInput)> {
     recent.filter(|(_, timed)| timeline.is_by_reader(timed)).collect()
 }
 
-/// `sentence` is the one that would be shown anyway.
 pub fn find<'a>(
     timeline: &'a Timeline,
     sentence: Option<&'a StoryRecord>,
@@ -268,7 +266,7 @@ impl<'a> Request<'a, '_> {
                 if messages.is_empty() { is_unserved } else { self.are_stalled(&messages) },
             )
         };
-        let step = self.step(&trail);
+        let step = self.sentence.filter(|it| trail.lines.iter().any(|told| std::ptr::eq(*told, *it)));
         Some(Followed { step, requester: Some(node), messages, is_queued, ..OwnAction::under_way(headline) })
     }
 
@@ -316,14 +314,6 @@ impl<'a> Request<'a, '_> {
 
     fn title(&self, node: NodeId) -> &str {
         &self.timeline.current_branch().titles[node.index()]
-    }
-
-    /// Returns the sentence if it is about the request, or else the request's latest line that is still true.
-    fn step(&self, trail: &Trail<'a>) -> Option<&'a StoryRecord> {
-        let own_sentence = self.sentence.filter(|it| trail.lines.iter().any(|told| std::ptr::eq(*told, *it)));
-        let is_fault = self.sentence.is_some_and(|it| it.event.is_none());
-        let latest = trail.lines.last().copied();
-        own_sentence.or_else(|| latest.filter(|told| !is_fault && is_still_true(self.timeline, told)))
     }
 
     /// `seems_held_up` is a guess from the status, which counts only where a copy of the world doesn't tell.

@@ -1,9 +1,9 @@
 //! The trail of a request: the events that it set off, and the lines of the story about it.
 
-use super::truth::{items, share_an_item};
 use crate::player::timeline::Timeline;
 use netsplit_sim::{
     DeliveryStatus, EventKind, EventRecord, GlyphShape, MessageRecord, NodeId, NodeSet, StoryRecord, Trace,
+    Value,
 };
 
 /// How far a request is followed, which bounds a frame's work.
@@ -88,6 +88,15 @@ impl<'a> Trail<'a> {
         let lost = self.sent(timeline).filter(|it| matches!(it.fate, DeliveryStatus::Lost(_)));
         lost.map(|it| it.name.to).filter(|node| !reached.contains(*node)).collect()
     }
+}
+
+/// Returns the transactions, requests and other such items that a line names.
+pub fn items(told: &StoryRecord) -> impl Iterator<Item = &Value> {
+    told.line.args.iter().filter(|value| matches!(value, Value::Text(_)))
+}
+
+pub fn share_an_item(one: &StoryRecord, other: &StoryRecord) -> bool {
+    items(one).any(|item| items(other).any(|it| it == item))
 }
 
 pub fn is_client(timeline: &Timeline, node: NodeId) -> bool {

@@ -1,17 +1,14 @@
 //! The pace: which instant to show next. It records ahead of the playhead, so that it can slow down for what is
 //! worth watching and pause at exactly the right event.
 
-mod consequence;
 mod cues;
-mod hurry;
-mod replay;
 mod speed;
 mod stop_reason;
 mod wait;
 
 pub use cues::{Cues, SCENE_SECONDS};
 pub use speed::SpeedMode;
-pub(super) use speed::{FRAME, Speed, frames};
+pub(super) use speed::{FRAME, Speed, frames, is_flowing, mean_delay};
 pub use stop_reason::StopReason;
 pub use wait::WaitCondition;
 
@@ -19,9 +16,7 @@ use super::queries::next_goal_instant;
 use super::slices::EVENTS_BETWEEN_CHECKS;
 use super::timeline::Timeline;
 use crate::lab::Playhead;
-use hurry::Hurry;
-use netsplit_sim::{Input, Micros, ServiceState, Status, StoryRecord, When};
-use std::rc::Rc;
+use netsplit_sim::{Micros, ServiceState, When};
 
 /// The maximum length of a tick, in seconds. Longer ticks, such as the first one after the tab has been
 /// hidden, are clamped to this.
@@ -34,10 +29,8 @@ const TICK_EVENTS_MIN: u64 = 20;
 const TICK_SHARE: f64 = 0.36;
 /// The shortest frame time to assume, in seconds, so that a faster display doesn't shrink a tick's budget.
 const FRAME_MIN: f64 = 1.0 / 60.0;
-/// Each second of playback earns this many seconds by which it can later be delayed for a sentence.
-const SPARE_SECONDS_PER_SECOND: f64 = 0.45;
-/// The most spare seconds that can be saved up, or owed after a long sentence.
-const SPARE_SECONDS_MAX: f64 = 3.0;
+/// The time constant with which playback approaches the next action of a counterexample, in seconds.
+const REPLAY_SECONDS: f64 = 1.2;
 /// Playback is hurrying through a wait if more than this many mean delays pass in a second.
 const HURRIED_MEAN_DELAYS_PER_SECOND: f64 = 4.0;
 
@@ -49,7 +42,7 @@ pub struct Pace {
     mode: SpeedMode,
     /// See [`Pace::lock_mode`].
     locked_mode: Option<SpeedMode>,
-    /// The speed of the last tick, in simulated seconds per real second.
+    /// The speed that the last tick would have had without beats, in simulated seconds per real second.
     speed: f64,
     /// A multiplier applied on top of `speed`.
     haste: f64,
@@ -58,11 +51,8 @@ pub struct Pace {
     cues: Cues,
     /// The condition that will pause playback, if any.
     wait: Option<WaitCondition>,
-    /// The speed that the narrator allowed in the last tick, in simulated seconds per real second.
-    speed_limit: f64,
-    /// See [`Pace::spare_seconds`].
-    spare_seconds: f64,
-    hurry: Hurry,
+    /// The speed of the last tick, in simulated seconds per real second.
+    shown_speed: f64,
     /// See [`Pace::hurry_replay_until`].
     replay_end: Option<Micros>,
     /// The maximum number of events in the next tick.
@@ -84,9 +74,7 @@ impl Pace {
             follows_reader: false,
             cues: Cues::None,
             wait: None,
-            speed_limit: f64::INFINITY,
-            spare_seconds: 0.0,
-            hurry: Hurry::default(),
+            shown_speed: 0.0,
             replay_end: None,
             event_budget: TICK_EVENTS,
             is_throttled: false,
@@ -121,7 +109,7 @@ impl Pace {
 
     /// Returns the current speed, in simulated seconds per real second.
     pub fn speed(&self) -> f64 {
-        self.usual_speed().min(self.speed_limit)
+        self.shown_speed
     }
 
     /// Returns the speed that playback would have if it waited for no sentence.
@@ -194,19 +182,7 @@ impl Pace {
         self.event_budget = self.event_budget.min(EVENTS_BETWEEN_CHECKS);
     }
 
-    /// Notes that the reader has just applied `input`.
-    pub(super) fn after_action(&mut self, timeline: &Timeline, input: &Input) {
-        self.spare_seconds = (self.spare_seconds + SPARE_SECONDS_MAX).min(SPARE_SECONDS_MAX);
-        self.hurry.expect_consequence(timeline, input);
-        self.replay_end = None;
-    }
-
-    /// Treats the run's own fault at the time `at` (µs) like one of the reader's, and hurries on to its consequence.
-    pub fn expect_fault_at(&mut self, at: Micros) {
-        self.hurry.expect_fault_at(at);
-    }
-
-    /// Hurries from each of a counterexample's actions to the next, up to the time `end` (µs).
+    /// Hurries from each of a counterexample's actions to the next, up to the time `end` (µs). `None` ends that.
     pub(super) fn hurry_replay_until(&mut self, end: Option<Micros>) {
         self.replay_end = end;
     }
@@ -214,9 +190,7 @@ impl Pace {
     /// Drops all plans, because the playhead has jumped.
     pub(super) fn after_jump(&mut self) {
         self.speed = 0.0;
-        self.speed_limit = f64::INFINITY;
-        self.spare_seconds = 0.0;
-        self.hurry = Hurry::default();
+        self.shown_speed = 0.0;
         self.replay_end = None;
     }
 
@@ -228,8 +202,19 @@ impl Pace {
 
 /// The steps of a tick, in order.
 impl Pace {
-    /// Returns the speed that playback should have now. `state` is asked only if the lab chooses its own speed.
+    /// Eases the speed for `seconds`, and returns it. `state` is asked only if the lab chooses its own speed.
     pub(super) fn wanted_speed(
+        &mut self,
+        timeline: &mut Timeline,
+        seconds: f64,
+        state: impl FnOnce(&Timeline, &Pace) -> ServiceState,
+    ) -> Speed {
+        let wish = self.speed_to_ease_to(timeline, state);
+        self.speed = speed::ease_speed(self.speed, wish.factor, seconds * self.haste);
+        Speed { factor: self.usual_speed(), ..wish }
+    }
+
+    fn speed_to_ease_to(
         &mut self,
         timeline: &mut Timeline,
         state: impl FnOnce(&Timeline, &Pace) -> ServiceState,
@@ -253,10 +238,20 @@ impl Pace {
             return Speed { factor, until_us };
         }
         self.cues.measure_tempo(timeline);
-        let usual = self.cues.speed_at(timeline, timeline.playhead.time_us());
-        self.hurry.plan(timeline, self.follows_reader);
-        let usual = self.hurry.speed(timeline, usual);
-        self.replay_end.map_or(usual, |end| replay::speed(timeline, end, usual))
+        self.automatic_speed_at(timeline, timeline.playhead.time_us())
+    }
+
+    fn automatic_speed_at(&self, timeline: &Timeline, time: f64) -> Speed {
+        let usual = self.cues.speed_at(timeline, time);
+        let Some(end) = self.replay_end.filter(|end| time < *end as f64) else { return usual };
+        // At the usual pace, a counterexample's deadline can be minutes away.
+        let inputs = &timeline.current_branch().inputs;
+        match inputs.partition_point(|timed| timed.when.at as f64 <= time) {
+            0 => usual,
+            next => {
+                usual.towards(time, inputs.get(next).map_or(end, |it| it.when.at.min(end)), REPLAY_SECONDS)
+            }
+        }
     }
 
     /// Records far enough ahead of the playhead for the automatic speed to anticipate upcoming messages.
@@ -273,23 +268,10 @@ impl Pace {
         }
     }
 
-    /// Eases the speed towards `wish`, and returns the time (µs) that a tick of `seconds` should reach without
-    /// exceeding the narrator's `limit`.
-    pub(super) fn target_time_us(
-        &mut self,
-        timeline: &Timeline,
-        wish: Speed,
-        limit: Speed,
-        seconds: f64,
-    ) -> f64 {
-        self.speed = speed::ease_speed(self.speed, wish.factor, seconds * self.haste);
-        self.speed_limit = limit.factor;
-        let usual = self.usual_speed();
-        let played = if limit.factor < usual { seconds * limit.factor / usual } else { seconds };
-        let earned = played * SPARE_SECONDS_PER_SECOND - (seconds - played);
-        self.spare_seconds = (self.spare_seconds + earned).clamp(-SPARE_SECONDS_MAX, SPARE_SECONDS_MAX);
-        let now = timeline.playhead.time_us();
-        wish.time_after(now, seconds, self.speed()).min(limit.until_us.max(now))
+    /// Returns the time (µs) that a tick of `seconds` should reach at this `speed`.
+    pub(super) fn target_time_us(&mut self, timeline: &Timeline, speed: Speed, seconds: f64) -> f64 {
+        self.shown_speed = speed.factor;
+        speed.time_after(timeline.playhead.time_us(), seconds, speed.factor)
     }
 
     /// Records up to the time `target` (µs), and returns the first stop on the way.
@@ -318,29 +300,26 @@ impl Pace {
         last.map_or(target, |event| event.at as f64)
     }
 
-    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget allows. If the
-    /// playhead falls short of `wished`, playback is marked as throttled.
-    pub(super) fn advance(&mut self, timeline: &mut Timeline, target: f64, wished: f64, stop: Option<When>) {
+    /// Moves the playhead to `stop` if given, or else towards `target` as far as the budget and a beat's `bound` allow.
+    /// If the playhead falls short of `wished`, playback is marked as throttled.
+    pub(super) fn advance(
+        &mut self,
+        timeline: &mut Timeline,
+        target: f64,
+        wished: f64,
+        stop: Option<When>,
+        bound: Option<When>,
+    ) {
         let from = timeline.playhead.time_us();
-        let when = within_recorded_slice(timeline, stop.unwrap_or_else(|| self.tick_limit(timeline, target)));
+        let limit = self.tick_limit(timeline, target);
+        let limit = When { events: bound.map_or(limit.events, |it| it.events.min(limit.events)), ..limit };
+        let when = within_recorded_slice(timeline, stop.unwrap_or(limit));
         timeline.play_to(when, stop.is_none().then_some(target));
         self.is_throttled = stop.is_none() && timeline.current_instant().at < wished as Micros;
         if self.is_throttled {
-            self.speed *= (timeline.playhead.time_us() - from) / (wished - from).max(1.0);
-        }
-    }
-
-    /// Notes that the reader has watched for another `seconds`. `service` returns the status of the service.
-    pub(super) fn finish_tick(
-        &mut self,
-        timeline: &mut Timeline,
-        seconds: f64,
-        service: impl FnOnce(&Timeline, &Pace) -> Rc<Status>,
-    ) {
-        // A fixed speed never hurries, so it can do without the forecast.
-        if self.hurry.count_seconds(timeline, seconds) && self.waits_for_reader() {
-            let status = service(timeline, self);
-            self.hurry.reconsider(timeline, status);
+            let share = (timeline.playhead.time_us() - from) / (wished - from).max(1.0);
+            self.speed *= share;
+            self.shown_speed *= share;
         }
     }
 
@@ -357,45 +336,26 @@ impl Pace {
         self.follows_reader && self.mode == SpeedMode::Automatic
     }
 
-    /// Whether playback can wait for a milestone without putting off the consequence of the reader's action.
-    /// On the way to a pause that the reader has asked for, or to the end of a counterexample, it does so only while it
-    /// has time to spare.
-    pub(super) fn waits_for_milestone(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
-        let is_on_its_way = self.wait.is_some() || self.replay_end.is_some_and(|end| told.when.at < end);
-        self.waits_for_reader()
-            && (!is_on_its_way || self.spare_seconds > 0.0)
-            && !self.hurry.is_leftover(timeline.trace(), told)
-            && !self.hurry.is_old_news(told)
-            && !self.hurry.hurries_past(told.when.at)
+    /// Whether playback can be faster than usual. In a challenge or by hand, the reader needs the time to move. A
+    /// program's own pace already skips what it can.
+    pub(super) fn can_hurry(timeline: &Timeline) -> bool {
+        let is_readers_move =
+            timeline.current_branch().setup.goal.is_some() || timeline.world().holds_messages();
+        !is_readers_move && !timeline.lab().runs_in_bursts()
     }
 
-    /// Returns by how many seconds playback can be delayed for a sentence that could be skipped. It has to earn
-    /// them, so such sentences never make a run much longer.
-    pub(super) fn spare_seconds(&self) -> f64 {
-        if self.waits_for_reader() { self.spare_seconds.max(0.0) } else { 0.0 }
+    /// Whether playback can skip ahead to a fault's consequence. Scenes and counterexamples have their own timing.
+    pub(super) fn can_skip_ahead(&self, timeline: &Timeline) -> bool {
+        let scene = timeline.current_branch().untouched_scene();
+        Pace::can_hurry(timeline) && scene.is_none() && self.replay_end.is_none()
     }
 
-    /// Returns within how many seconds the consequence of the reader's action has to be shown, or infinity.
-    pub(super) fn seconds_to_deadline(&self, timeline: &Timeline) -> f64 {
-        self.hurry.seconds_to_deadline(timeline.current_instant().at)
-    }
-
-    /// Estimates the seconds that playback needs to reach the time `at`, if it waits for no sentence. The result is at
-    /// most `most`.
-    pub(super) fn seconds_until(&self, timeline: &Timeline, at: Micros, most: f64) -> f64 {
-        let now = timeline.playhead.time_us();
-        if timeline.lab().runs_in_bursts() {
-            return ((at as f64 - now) / 1e6 / self.speed()).min(most);
+    /// Estimates the speed that playback would have at the time `at` (µs) without beats.
+    pub(super) fn speed_at(&self, timeline: &Timeline, at: Micros) -> f64 {
+        if self.mode != SpeedMode::Automatic || timeline.lab().runs_in_bursts() {
+            return self.usual_speed();
         }
-        let speed_at = |time| self.hurry.foreseen_speed(timeline, time, self.cues.speed_at(timeline, time));
-        speed::seconds_between(speed_at, now, at as f64, most * self.haste) / self.haste
-    }
-
-    /// Whether the picture and the status have moved on from a line, because it is left over from before the
-    /// reader's action or because whatever its event sent has arrived.
-    pub(super) fn has_left_behind(&self, timeline: &Timeline, told: &StoryRecord) -> bool {
-        let delay = timeline.world().network_config().delay_max;
-        self.hurry.is_leftover(timeline.trace(), told) || told.when.at + delay < timeline.current_instant().at
+        self.automatic_speed_at(timeline, at as f64).factor * self.haste
     }
 }
 

@@ -37,6 +37,19 @@ impl Speed {
         Speed { factor, until_us: f64::INFINITY }
     }
 
+    #[must_use]
+    pub fn slower(self, other: Speed) -> Self {
+        Speed { factor: self.factor.min(other.factor), until_us: self.until_us.min(other.until_us) }
+    }
+
+    /// Raises the speed so that the rest of the way from `now_us` to the time `goal` would take `seconds`. Playback
+    /// thus covers any distance quickly, and slows down as it arrives.
+    #[must_use]
+    pub fn towards(self, now_us: f64, goal: Micros, seconds: f64) -> Self {
+        let factor = (goal as f64 - now_us) / 1e6 / seconds;
+        if factor > self.factor { Speed { factor, until_us: goal as f64 } } else { self }
+    }
+
     /// Returns the simulated time (µs) that playback reaches from `now_us` in `seconds`, having eased to `factor`.
     pub fn time_after(self, now_us: f64, seconds: f64, factor: f64) -> f64 {
         (now_us + seconds * factor * 1e6).min(self.until_us.max(now_us + 1.0))
@@ -73,7 +86,7 @@ const LOOKBACK_MESSAGES: u64 = 64;
 const ACCELERATION_PER_SECOND: f64 = 6.0;
 
 /// The mean one-way delay, in µs.
-pub(super) fn mean_delay(world: &dyn Sim) -> f64 {
+pub fn mean_delay(world: &dyn Sim) -> f64 {
     let network = world.network_config();
     (network.delay_min as f64 + network.delay_max as f64).max(2_000.0) / 2.0
 }
@@ -130,8 +143,13 @@ fn is_lost(message: &MessageRecord) -> bool {
     matches!(message.fate, DeliveryStatus::Lost(_))
 }
 
+/// Whether the reader has a message to follow at time `at`.
+pub fn is_flowing(trace: &Trace, at: Micros) -> bool {
+    notable_flights(trace, at).next().is_some()
+}
+
 /// Iterates over the messages in flight at time `at` that are worth slowing down for.
-pub(super) fn notable_flights(trace: &Trace, at: Micros) -> impl Iterator<Item = &MessageRecord> {
+fn notable_flights(trace: &Trace, at: Micros) -> impl Iterator<Item = &MessageRecord> {
     let flying = trace.messages_in_flight(at, 0).into_iter();
     let flying = flying.filter(move |(_, message)| message.ends > at && message.ends != Micros::MAX);
     flying.filter(move |(n, message)| is_notable(trace, *n, message)).map(|(_, message)| message)
@@ -146,25 +164,6 @@ pub fn frames(trace: &Trace, world: &dyn Sim, from: Micros, to: Micros) -> impl 
         Some(wish.time_after(*time, FRAME, factor))
     };
     std::iter::successors(Some(from as f64), next).take_while(move |time| *time < to as f64)
-}
-
-/// Estimates the seconds that playback takes between two times (µs), up to `most`. It is much coarser than
-/// [`frames`], because the narrator asks about nearly every line.
-pub(super) fn seconds_between(speed_at: impl Fn(f64) -> Speed, from: f64, to: f64, most: f64) -> f64 {
-    const STEP_SECONDS: f64 = 0.2;
-    const STEPS_MAX: usize = 60;
-    let mut time = from;
-    let mut seconds = 0.0;
-    for _ in 0..STEPS_MAX {
-        if time >= to || seconds >= most {
-            break;
-        }
-        let speed = speed_at(time);
-        let next = speed.time_after(time, STEP_SECONDS, speed.factor).min(to);
-        seconds += (next - time) / 1e6 / speed.factor;
-        time = next;
-    }
-    seconds.min(most)
 }
 
 /// Returns the time at which the first notable message after `at` is sent, if one has been recorded.
@@ -213,13 +212,5 @@ mod tests {
     fn a_frame_stops_where_the_speed_must_be_chosen_again() {
         let speed = Speed { factor: 1.0, until_us: 500.0 };
         assert_eq!(speed.time_after(0.0, FRAME, speed.factor), 500.0);
-    }
-
-    #[test]
-    fn an_estimate_follows_each_change_of_speed() {
-        let speed_at =
-            |time| if time < 1e6 { Speed { factor: 4.0, until_us: 1e6 } } else { Speed::steady(1.0) };
-        assert!((seconds_between(speed_at, 0.0, 2e6, 9.0) - 1.25).abs() < 1e-9);
-        assert_eq!(seconds_between(speed_at, 0.0, 2e6, 1.0), 1.0);
     }
 }

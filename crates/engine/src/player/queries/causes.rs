@@ -22,16 +22,6 @@ pub fn was_under_way(trace: &Trace, told: &StoryRecord, when: When) -> bool {
     senders.any(|event| event <= when.events)
 }
 
-/// Whether a line's event changes how a node looks: its role, its epoch or its health.
-pub fn changes_a_role(trace: &Trace, told: &StoryRecord) -> bool {
-    let changes = &trace.appearances;
-    let event = told.when.events;
-    let first = netsplit_sim::first_index_where(changes.len(), |i| {
-        changes.get(i).is_some_and(|it| it.events >= event)
-    });
-    changes.get(first).is_some_and(|it| it.events == event)
-}
-
 /// If `client` has been waiting for an unusually long time, returns when it made its request.
 pub fn waiting_since(timeline: &Timeline, client: NodeId) -> Option<Micros> {
     let world = timeline.world();

@@ -15,7 +15,7 @@ mod stats;
 
 pub use automatic::is_about_automatic_request;
 pub use axis::TimeAxis;
-pub(crate) use causes::{USUAL_DELAYS, changes_a_role, recorded_verdicts, snapshots, was_under_way};
+pub(crate) use causes::{USUAL_DELAYS, recorded_verdicts, snapshots, was_under_way};
 pub use causes::{causes_to_replay, event_behind, recorded_operations, waiting_since};
 pub use goal::{GoalProgress, goal_progress};
 pub(super) use goal::{is_in_challenge_prologue, next_goal_instant};
