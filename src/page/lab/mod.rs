@@ -484,6 +484,7 @@ impl LabPage {
         // The sentence and the clocks' key come with the controls. A lesson points at nodes itself.
         if are_controls_loaded() && self.active_lesson.is_none() {
             sentence::highlight_sentence(&self.playback.player(), &mut light);
+            light.is_narrated = self.playback.player().is_narrated() && !self.place.hides("sentence");
             clock_key::highlight_comparison(&self.playback, &mut light);
         }
         Rc::new(light)

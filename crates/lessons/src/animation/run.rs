@@ -40,6 +40,7 @@ pub struct RunPlayback {
     /// The seconds for which the run stays where it is.
     pause: f64,
     has_ended: bool,
+    has_captions: bool,
 }
 
 impl RunPlayback {
@@ -74,6 +75,7 @@ impl RunPlayback {
             seconds_left: OPEN_END_SECONDS,
             pause: 0.0,
             has_ended: false,
+            has_captions: !figure.hides("sentence"),
         })
     }
 
@@ -130,6 +132,7 @@ impl Playback for RunPlayback {
     fn highlights(&self, chosen: &Highlights) -> Highlights {
         Highlights {
             subject: self.player.subject(),
+            is_narrated: self.has_captions && self.player.is_narrated(),
             sentence: self.player.sentence_about_events(),
             ..chosen.clone()
         }

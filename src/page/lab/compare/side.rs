@@ -60,6 +60,7 @@ impl ComparePage {
         let time = player.get().timeline.playhead.time_us();
         // Only a presentation shows the sentence.
         let subject = player.get().subject().filter(|_| self.shown.is_presenting());
+        let is_narrated = player.get().is_narrated() && self.shown.is_presenting();
         stage_view(StageProps {
             player,
             time,
@@ -73,6 +74,7 @@ impl ComparePage {
             permissions: Permissions::ALL,
             light: Rc::new(Highlights {
                 subject,
+                is_narrated,
                 is_outline: self.playback.is_outline,
                 spot: self.shown.spot,
                 ..Highlights::default()
