@@ -43,8 +43,8 @@ pub struct Pace {
     /// See [`Pace::lock_mode`].
     locked_mode: Option<SpeedMode>,
     /// The speed that the last tick would have had without beats, in simulated seconds per real second.
-    speed: f64,
-    /// A multiplier applied on top of `speed`.
+    eased_speed: f64,
+    /// A multiplier applied on top of `eased_speed`.
     haste: f64,
     /// See [`Pace::set_follows_reader`].
     follows_reader: bool,
@@ -52,7 +52,7 @@ pub struct Pace {
     /// The condition that will pause playback, if any.
     wait: Option<WaitCondition>,
     /// The speed of the last tick, in simulated seconds per real second.
-    shown_speed: f64,
+    speed: f64,
     /// See [`Pace::hurry_replay_until`].
     replay_end: Option<Micros>,
     /// The maximum number of events in the next tick.
@@ -69,12 +69,12 @@ impl Pace {
             is_playing: false,
             mode: SpeedMode::Automatic,
             locked_mode: None,
-            speed: 0.0,
+            eased_speed: 0.0,
             haste: 1.0,
             follows_reader: false,
             cues: Cues::None,
             wait: None,
-            shown_speed: 0.0,
+            speed: 0.0,
             replay_end: None,
             event_budget: TICK_EVENTS,
             is_throttled: false,
@@ -109,12 +109,12 @@ impl Pace {
 
     /// Returns the current speed, in simulated seconds per real second.
     pub fn speed(&self) -> f64 {
-        self.shown_speed
+        self.speed
     }
 
     /// Returns the speed that playback would have if it waited for no sentence.
     pub(super) fn usual_speed(&self) -> f64 {
-        self.speed * self.haste
+        self.eased_speed * self.haste
     }
 
     /// Whether the automatic speed is hurrying through a wait, too fast for a message to be followed.
@@ -189,8 +189,8 @@ impl Pace {
 
     /// Drops all plans, because the playhead has jumped.
     pub(super) fn after_jump(&mut self) {
+        self.eased_speed = 0.0;
         self.speed = 0.0;
-        self.shown_speed = 0.0;
         self.replay_end = None;
     }
 
@@ -210,7 +210,7 @@ impl Pace {
         state: impl FnOnce(&Timeline, &Pace) -> ServiceState,
     ) -> Speed {
         let wish = self.speed_to_ease_to(timeline, state);
-        self.speed = speed::ease_speed(self.speed, wish.factor, seconds * self.haste);
+        self.eased_speed = speed::ease_speed(self.eased_speed, wish.factor, seconds * self.haste);
         Speed { factor: self.usual_speed(), ..wish }
     }
 
@@ -225,7 +225,7 @@ impl Pace {
         }
         if let Some(own) = timeline.lab().backend().pace().filter(|_| !timeline.world().holds_messages()) {
             // Its speeds are too far apart to ease from one to the next.
-            self.speed = 0.0;
+            self.eased_speed = 0.0;
             let branch = timeline.current_branch();
             let (factor, until_us) = own.speed(&Playhead {
                 world: timeline.world(),
@@ -270,7 +270,7 @@ impl Pace {
 
     /// Returns the time (µs) that a tick of `seconds` should reach at this `speed`.
     pub(super) fn target_time_us(&mut self, timeline: &Timeline, speed: Speed, seconds: f64) -> f64 {
-        self.shown_speed = speed.factor;
+        self.speed = speed.factor;
         speed.time_after(timeline.playhead.time_us(), seconds, speed.factor)
     }
 
@@ -318,8 +318,8 @@ impl Pace {
         self.is_throttled = stop.is_none() && timeline.current_instant().at < wished as Micros;
         if self.is_throttled {
             let share = (timeline.playhead.time_us() - from) / (wished - from).max(1.0);
+            self.eased_speed *= share;
             self.speed *= share;
-            self.shown_speed *= share;
         }
     }
 
