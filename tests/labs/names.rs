@@ -334,7 +334,7 @@ fn a_trip_is_booked_without_banks_and_the_status_names_the_participant_that_refu
         let mut all = said(&player);
         for (line, status) in [
             ("Hotel vote-no", "Hotel will vote No"),
-            ("heal", "Hotel voted No. New transactions can commit."),
+            ("heal", "New transactions can commit. T1 is aborted, because Hotel voted No."),
             ("kill Car", "New transactions abort. Car is down"),
         ] {
             let input = parse_input(player.lab(), player.world(), line).unwrap();

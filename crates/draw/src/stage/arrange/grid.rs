@@ -202,7 +202,7 @@ impl Flow<'_> {
         let items = taken.clone();
         let hull = |rects: &[Rect]| rects.iter().copied().reduce(Rect::union).unwrap_or_default();
         let first = out.groups.len();
-        for (group, members, span) in &grid.groups {
+        for (nth, (group, members, span)) in grid.groups.iter().enumerate() {
             let [across, down] = [0, 1].map(|axis| {
                 let peers = grid.groups.iter().filter(|(.., other)| other[axis] == span[axis]);
                 peers.fold(hull(&taken[members.clone()]), |all, (_, it, _)| {
@@ -213,8 +213,9 @@ impl Flow<'_> {
                 Rect::new(across.at.x, down.at.y - top, across.width, down.height + top + side).widened(side);
             let rect = rect.widened((self.least_group_width(*group) - rect.width).max(0.0) / 2.0);
             taken[members.clone()].fill(rect);
-            // An outer group is drawn first.
-            out.groups.insert(first, (*group, rect));
+            // An outer group is drawn before those inside it, and a screen reader gets the headings in the lab's order.
+            let earlier = grid.groups[..nth].iter().filter(|(_, other, _)| other.start < members.start);
+            out.groups.insert(first + earlier.count(), (*group, rect));
         }
     }
 }

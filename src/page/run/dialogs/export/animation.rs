@@ -16,6 +16,7 @@ use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::text_export::stem;
 use netsplit_engine::controls::PlayerHandle;
 use netsplit_engine::player::{Player, queries};
+use netsplit_engine::scenario::Scenario;
 use netsplit_lessons::animation::{Animation, Source, lesson_of};
 use netsplit_lessons::figure::{Figure, part_names};
 use netsplit_lessons::slides::PROJECTOR;
@@ -116,7 +117,9 @@ impl Form {
         };
         let from = read(t!("From"), &self.from)?;
         let until = read(t!("Until"), &self.until)?.map(When::after_all_events_at);
-        let scenario = Box::new(queries::to_scenario(&player.timeline));
+        // An opening has a pace of its own, which a scenario leaves out.
+        let is_opening = player.current_branch().setup.is_opening;
+        let scenario = Box::new(Scenario { is_opening, ..queries::to_scenario(&player.timeline) });
         // An animation isn't of one instant, so its name has no time.
         let stem = stem(player).rsplit_once('-').map_or_default(|(run, _)| run.to_owned());
         Ok((Source::Run { scenario, from, until }, stem))
