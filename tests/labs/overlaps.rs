@@ -21,9 +21,6 @@ use netsplit_sim::{Input, NodeId};
 use netsplit_test_support::effort::effort;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The labs that leave a phone no room for some labels.
-const CRAMPED: [&str; 1] = ["consumer-groups"];
-
 #[derive(Clone, Copy, Debug, PartialEq)]
 enum Layer {
     Backdrop,
@@ -240,11 +237,6 @@ pub fn labels_are_calm_and_cover_nothing_through_a_kill_and_a_split(lab: &'stati
         let Screen { size, flaws, returns, jumps, .. } = screen;
         assert!(screen.flawed * 100 <= screen.frames, "on {size:?}: {flaws:#?}");
         assert_eq!([*returns, *jumps], [0, 0], "on {size:?}, labels come back or jump");
-        let is_cramped = *size == PHONE && CRAMPED.contains(&lab.about.id);
-        assert_eq!(
-            screen.nameless > 0,
-            is_cramped,
-            "on {size:?}, is the sentence's message ever without a label?"
-        );
+        assert_eq!(screen.nameless, 0, "on {size:?}, the sentence's message has no label");
     }
 }
