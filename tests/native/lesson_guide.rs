@@ -323,3 +323,35 @@ fn a_handout_that_is_made_in_slices_has_the_same_sheets() {
     assert_eq!(sliced, whole);
     assert!(longest <= 2_000 && player.current_instant().events > 5_000, "{longest} events in one go");
 }
+
+#[test]
+fn a_choice_is_marked_only_beside_the_lessons_own_run() {
+    let text = "---\nlab: raft\ntopic: T\nabout: A.\nsettings: clients=0\n---\n# T\n\
+        ```netsplit\nwait for leader elected within 3 s\nask Is n1 up?\n- [x] Yes | It runs.\n- [ ] No | It runs.\n```\nSo it is.\n\n---\nEnd.\n";
+    let (mut guide, mut player) = begin_with(text);
+    watch(&mut guide, &mut player);
+    guide.reply(Answer::Choice(0), &mut player);
+    let mark = |guide: &Guide, player: &Player| guide.feedback(player).map(|(is_right, _)| is_right);
+    assert_eq!(mark(&guide, &player), Some(true));
+    player.act(&Input::Crash(NodeId(0))).expect("a node can crash");
+    assert_eq!(mark(&guide, &player), None);
+    guide.return_to_lesson(&mut player);
+    assert_eq!(mark(&guide, &player), Some(true));
+    player.act(&Input::Crash(NodeId(0))).expect("a node can crash");
+    guide.continue_from_here(&mut player);
+    assert_eq!((guide.off_script(&player), mark(&guide, &player)), (None, None));
+}
+
+#[test]
+fn the_last_step_has_a_way_back_from_the_readers_branch() {
+    let (mut guide, mut player) = begin();
+    while *guide.state() != State::Over {
+        guide.press(&mut player);
+    }
+    let digest = player.timeline.playhead.digest();
+    player.act(&Input::Crash(NodeId(0))).expect("a node can crash");
+    assert!(guide.is_on_own_branch(&player));
+    guide.return_to_lesson(&mut player);
+    assert!(!guide.is_on_own_branch(&player));
+    assert_eq!(player.timeline.playhead.digest(), digest);
+}

@@ -56,6 +56,8 @@ pub(super) struct LessonState {
     pub at: When,
     /// The branch on which the lesson runs.
     pub branch: usize,
+    /// Whether the lesson has continued from a branch of the reader's own.
+    pub is_changed: bool,
     /// The number of story lines before the latest sequence of instantaneous moves began.
     pub story_start: usize,
     pub said: Vec<Said>,
@@ -143,6 +145,7 @@ impl Guide {
             moves_made: 0,
             at: player.current_instant(),
             branch: player.timeline.branches.current_index(),
+            is_changed: false,
             story_start: 0,
             said: Vec::new(),
             earlier: None,
@@ -269,13 +272,19 @@ impl Guide {
         if self.current.state == State::Over || (at_rest && self.current.attempt.is_some()) {
             return None;
         }
-        if player.timeline.branches.current_index() != self.current.branch {
+        if self.is_on_own_branch(player) {
             Some(OffScript::Branch)
         } else if at_rest && player.current_instant() != self.current.at {
             Some(OffScript::Instant)
         } else {
             None
         }
+    }
+
+    /// Whether the reader has left the lesson's branch, other than for a task. They can also do so once it is over.
+    pub fn is_on_own_branch(&self, player: &Player) -> bool {
+        let is_in_task = self.is_at_rest() && self.current.attempt.is_some();
+        !is_in_task && player.timeline.branches.current_index() != self.current.branch
     }
 
     /// Restores the run to where the lesson left it, and resumes the lesson.
@@ -293,6 +302,7 @@ impl Guide {
 
     /// Continues the lesson from the branch and instant that the reader has chosen.
     pub fn continue_from_here(&mut self, player: &mut Player) {
+        self.current.is_changed |= self.is_on_own_branch(player);
         player.timeline.keep_future_as_branch(t!("lesson continued"));
         let left_at = std::mem::replace(&mut self.current.at, player.current_instant()).at;
         self.current.branch = player.timeline.branches.current_index();

@@ -99,6 +99,13 @@ impl Guide {
         self.current.outcome.as_ref().map_or(&[], |outcome| &outcome.right)
     }
 
+    /// Whether the question's answer is known to hold for the run that is shown. The right node is found in the run,
+    /// but the right choice is the author's, for the author's run.
+    pub fn does_answer_hold(&self, player: &Player) -> bool {
+        let is_choice = self.question().is_some_and(|it| matches!(it.answers, Answers::Choose(_)));
+        !(self.is_on_own_branch(player) || is_choice && self.current.is_changed)
+    }
+
     fn revealed_outcome(&self) -> Option<&Outcome> {
         self.current.outcome.as_deref().filter(|outcome| outcome.is_known && !self.is_answer_untested())
     }
@@ -108,7 +115,7 @@ impl Guide {
     pub fn feedback(&self, player: &Player) -> Option<(bool, Vec<Speech>)> {
         let question = self.question()?;
         let answer = self.answer()?;
-        let outcome = self.revealed_outcome()?;
+        let outcome = self.revealed_outcome().filter(|_| self.does_answer_hold(player))?;
         let (right, words) = match (&question.answers, answer) {
             (Answers::Choose(choices), Answer::Choice(index)) => {
                 let choice = choices.get(*index)?;

@@ -205,6 +205,12 @@ impl GuidedLesson {
         *self.guide.state() == State::Asking && matches!(answers, Some(Answers::Node { .. }))
     }
 
+    /// Whether a clicker first has to take the run back to the lesson.
+    fn has_to_return(&self, player: &Player) -> bool {
+        self.guide.off_script(player).is_some()
+            || self.guide.is_on_own_branch(player) && !self.is_summing_up()
+    }
+
     /// Sets off for the next stop or, if the lesson is already under way, skips to that stop.
     fn press(&mut self, player: &mut Player) {
         let guide = self.guide_mut();
@@ -298,7 +304,7 @@ impl ActiveLesson for GuidedLesson {
             // The button then says “Stop here”.
             LessonAction::Continue if skip.is_some() => {}
             LessonAction::ContinueByClicker if skip.is_some() => self.skip = skip,
-            LessonAction::ContinueByClicker if self.guide.off_script(player).is_some() => {
+            LessonAction::ContinueByClicker if self.has_to_return(player) => {
                 self.guide_mut().return_to_lesson(player);
             }
             LessonAction::Continue | LessonAction::ContinueByClicker => self.press(player),

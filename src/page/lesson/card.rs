@@ -39,11 +39,16 @@ impl LessonCardProps<'_> {
         matches!(self.source, LessonSource::Text(_))
     }
 
+    /// Whether the answer has been given, and can be marked beside the run that is shown.
+    fn is_marked(&self) -> bool {
+        let guide = self.guide;
+        guide.answer().is_some() && !guide.is_answer_untested() && guide.does_answer_hold(self.player)
+    }
+
     /// Whether every choice shows its mark and its reason. In an example, the wrong ones are the interesting ones.
     fn explains_choices(&self) -> bool {
         let is_choice = |question: &Question| matches!(question.answers, Answers::Choose(_));
-        let is_revealed = self.guide.answer().is_some() && !self.guide.is_answer_untested();
-        self.is_in_link() && is_revealed && self.guide.question().is_some_and(is_choice)
+        self.is_in_link() && self.is_marked() && self.guide.question().is_some_and(is_choice)
     }
 
     fn stray(&self) -> Option<OffScript> {
@@ -202,8 +207,8 @@ fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispa
     let guide = lesson.guide;
     let player = lesson.player;
     let chosen = guide.answer() == Some(&Answer::Choice(i));
-    let is_revealed = guide.answer().is_some() && !guide.is_answer_untested();
-    let mark = (is_revealed && (chosen || choice.right || lesson.explains_choices())).then_some(choice.right);
+    let mark =
+        (lesson.is_marked() && (chosen || choice.right || lesson.explains_choices())).then_some(choice.right);
     let reason = guide.reason_for(choice, player).filter(|_| lesson.explains_choices());
     let onclick = dispatch.reform(move |_: MouseEvent| Msg::Lesson(LessonAction::Choose(i)));
     html! {
@@ -220,6 +225,9 @@ fn option(i: usize, choice: &Choice, open: bool, lesson: &LessonCardProps, dispa
 }
 
 fn feedback(lesson: &LessonCardProps) -> Html {
+    if lesson.guide.answer().is_some() && !lesson.guide.does_answer_hold(lesson.player) {
+        return unmarked_answer(lesson).unwrap_or_default();
+    }
     let Some((right, words)) = lesson.guide.feedback(lesson.player) else { return Html::default() };
     let words = if lesson.explains_choices() { Vec::new() } else { words };
     let correction = lesson.guide.correction(lesson.player).filter(|_| !lesson.explains_choices());
@@ -245,6 +253,18 @@ fn feedback(lesson: &LessonCardProps) -> Html {
             { for correction.map(|words| html! { <p class="feedback right">{ inline_text_view(&words, lesson.glossary()) }</p> }) }
         </>
     }
+}
+
+/// Names the author's choices without marking them, once the lesson has continued from the reader's branch.
+fn unmarked_answer(lesson: &LessonCardProps) -> Option<Html> {
+    let guide = lesson.guide;
+    let question = guide.question().filter(|_| lesson.stray().is_none() && !guide.is_answer_untested())?;
+    let Answers::Choose(choices) = &question.answers else { return None };
+    let text = |choice: &Choice| netsplit_lessons::plain(&guide.asked(&choice.text, lesson.player));
+    let answer = choices.iter().filter(|choice| choice.right).map(text).collect::<Vec<_>>().join(" / ");
+    let words =
+        t!("Your run can end differently. In the lesson's own run, the answer is “{answer}”.", answer);
+    Some(html! { <p class="stray">{ words }</p> })
 }
 
 fn stray_words(lesson: &LessonCardProps) -> Html {
@@ -342,6 +362,8 @@ fn buttons(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
         Some(TaskProgress::Trying | TaskProgress::Missed | TaskProgress::Forbidden(_))
     ) {
         button(t!("Try again"), "", LessonAction::RestartTask, false)
+    } else if lesson.guide.summary().is_empty() && lesson.guide.is_on_own_branch(lesson.player) {
+        button(t!("Back to the lesson"), "", LessonAction::ReturnToLesson, false)
     } else {
         let is_at_start = lesson.guide.step() == 0 && lesson.guide.summary().is_empty();
         button(t!("Back"), "ghost", LessonAction::Back, is_at_start)
