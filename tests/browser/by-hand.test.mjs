@@ -15,6 +15,7 @@ pageTest("the slider's arrow keys reach each step of a run by hand", { route: PA
 
 pageTest("on a phone, a chosen server wins the votes of chosen servers", { route: "#/raft?seed=42", still: true, size: "phone" }, async ({ page }) => {
   await page.keyboard.press("m");
+  await button(page, "Rounds and timers").click();
   await page.getByRole("combobox", { name: "Timer to fire" }).selectOption("1");
   await button(page, "Fire it").click();
   const last = page.getByRole("group", { name: "By hand" }).getByRole("checkbox").last();

@@ -40,7 +40,7 @@ function measure() {
   const tabs = [...document.querySelector("[role=tablist]").children].map((tab) => tab.getBoundingClientRect());
   return {
     // A warning about the settings takes its line from the stage.
-    share: (width * (height + (document.querySelector(".warnings")?.offsetHeight ?? 0))) / (innerWidth * innerHeight),
+    share: (width * (height + (document.querySelector(".warning")?.offsetHeight ?? 0))) / (innerWidth * innerHeight),
     controls: controls.map((control) => control.ariaLabel ?? control.textContent),
     small: small.map((one) => one.textContent),
     tabsFit: tabs.every(({ top, right }) => top === tabs[0].top && right <= innerWidth),

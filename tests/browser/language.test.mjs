@@ -1,7 +1,7 @@
 // Tests translation: the whole page is translated, runs are unaffected, and the reader chooses the language.
 import { readFileSync } from "node:fs";
 import { THOROUGH, assert, axe, hostTest, pageTest, sample } from "./support/lib.mjs";
-import { button, enter, eventually, frames, menu, noDialog, pause, seek, state } from "./support/lab.mjs";
+import { button, choose, enter, eventually, frames, menu, noDialog, pause, seek, state } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const GERMAN = { locale: "de-AT" };
@@ -151,12 +151,13 @@ pageTest("four dialogs show no English on the German page", { ...GERMAN, route: 
 pageTest("the German page shows and accepts decimal commas", { ...GERMAN, route: "#/raft?loss=2.5" }, async ({ page }) => {
   await germanSeek(page, 185);
   await page.locator("[data-node=n1]").click();
-  const clock = page.getByRole("toolbar", { name: "n1", exact: true }).getByRole("button", { name: /^Uhr stellen/ });
-  await clock.click();
+  const bar = page.getByRole("toolbar", { name: "n1", exact: true });
+  await choose(bar, /^Uhr stellen/);
   await page.getByRole("dialog").locator("input").first().fill("1,5");
   await page.getByRole("dialog").locator("button[type=submit]").click();
   await noDialog(page);
-  await clock.click();
+  if (!(await bar.isVisible())) await page.locator("[data-node=n1]").click();
+  await choose(bar, /^Uhr stellen/);
   assert.equal(await page.getByRole("dialog").locator("input").first().inputValue(), "1,5");
   await page.keyboard.press("Escape");
   await noDialog(page);

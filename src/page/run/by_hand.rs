@@ -1,5 +1,7 @@
-//! The buttons that appear below the stage while messages are delivered by hand.
+//! The row of buttons below the stage while messages are delivered by hand. It unfolds for rounds and timers.
 
+use crate::page::widgets::icons::{self, icon};
+use netsplit_draw::class::class;
 use netsplit_engine::controls::rounds::Round;
 use netsplit_engine::controls::{Msg, Playback, PlayerHandle, Selection, next_by_hand};
 use netsplit_engine::player::{Player, StepSize};
@@ -29,6 +31,7 @@ fn button(label: &'static str, onclick: Option<Callback<MouseEvent>>) -> Html {
 
 #[component]
 fn ByHand(props: &Props) -> Html {
+    let is_unfolded = use_state(|| false);
     let left_out = use_state(NodeSet::default);
     let timed_node = use_state(|| None::<NodeId>);
     // Many labs never broadcast. Once the line for rounds has appeared it stays, so that the stage keeps its size.
@@ -40,15 +43,25 @@ fn ByHand(props: &Props) -> Html {
     let send = |msg: Msg| props.dispatch.reform(move |_: MouseEvent| msg.clone());
     let act = |input: fn(MessageId) -> Input| next.map(|(message, _)| send(Msg::Act(input(message))));
     let words = next.map(|(message, is_selected)| describe(&player, message, is_selected));
+    let toggle = {
+        let is_unfolded = is_unfolded.clone();
+        move |_| is_unfolded.set(!*is_unfolded)
+    };
+    let more = t!("Rounds and timers");
     html! {
-        <div class="hand-row" role="group" aria-label={t!("By hand")}>
+        <div class={class!("hand-row", is_unfolded.then_some("unfolded"))} role="group" aria-label={t!("By hand")}>
             <p>{ words.as_deref().unwrap_or(t!("No messages are waiting to be delivered.")) }</p>
             { button(t!("Deliver it"), act(Input::Deliver)) }
             { button(t!("Drop it"), act(Input::Drop)) }
             { button(t!("Next timeout"), Some(send(Msg::Forward(StepSize::Timeout)))) }
-            { button(t!("Release all"), Some(send(Msg::ByHand(false)))) }
-            { timers_view(&player, &timed_node, &props.dispatch) }
-            if *has_rounds.borrow() { { round_view(props, round.as_ref(), &left_out) } }
+            <button class="btn small release" onclick={send(Msg::ByHand(false))}>{ t!("Release all") }</button>
+            <button class="btn small unfold" aria-label={more} title={more} aria-expanded={is_unfolded.to_string()} onclick={toggle}>{ icon(icons::DOWN) }</button>
+            if *is_unfolded {
+                <div class="hand-more">
+                    { timers_view(&player, &timed_node, &props.dispatch) }
+                    if *has_rounds.borrow() { { round_view(props, round.as_ref(), &left_out) } }
+                </div>
+            }
         </div>
     }
 }
