@@ -1,7 +1,7 @@
 // Tests the Start panel, and that the page remembers the reader's tab. tests/labs/start.rs takes every lab's invitations.
 import { asNewcomer, sample } from "./support/browser.mjs";
 import { assert, axe, pageTest, ready } from "./support/lib.mjs";
-import { boxOf, button, go, nodes, stage } from "./support/lab.mjs";
+import { boxOf, button, eventually, go, nodes, stage } from "./support/lab.mjs";
 import { native } from "./support/native.mjs";
 
 const selectedTab = (page) => page.getByRole("tablist", { name: "Panels" }).getByRole("tab", { selected: true }).textContent();
@@ -46,6 +46,20 @@ pageTest(
     assert.ok(outcome.y + outcome.height <= (await boxOf(button(page, "Play"))).y);
     await button(page, "Play").click();
     await page.locator("[data-sentence]").waitFor();
+  },
+);
+
+pageTest(
+  "on a phone, the lab's purpose follows its opening, and makes way for the reader's request",
+  { route: "#/raft", size: PHONE, before: asNewcomer },
+  async ({ page }) => {
+    await page.locator("[data-sentence]").waitFor();
+    const room = await boxOf(stage(page));
+    const purpose = page.locator(".start-line").getByText(/With Raft, five servers keep one log/);
+    await eventually("the opening has been told", () => purpose.isVisible());
+    assert.deepEqual(await boxOf(stage(page)), room);
+    await button(page, /^Write/).first().click();
+    await purpose.waitFor({ state: "detached" });
   },
 );
 

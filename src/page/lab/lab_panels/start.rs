@@ -5,6 +5,7 @@ use crate::page::header::topic_bar::TopicPage;
 use crate::page::widgets::memo::memo_view;
 use crate::platform;
 use netsplit_catalogue::{lessons, starts};
+use netsplit_draw::class::class;
 use netsplit_engine::controls::{Msg, Playback, Tab};
 use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
@@ -26,7 +27,7 @@ pub enum Action {
 
 pub struct StartPanel {
     pub tour: Tour,
-    /// Whether the reader has gone on since the last invitation, so that its outcome makes way for the sentence.
+    /// Whether the reader has gone on by themselves, so that the tour's paragraph makes way for the sentence.
     has_moved_on: bool,
     happens: Callback<Event>,
     dispatch: Callback<Msg>,
@@ -70,18 +71,23 @@ impl StartPanel {
         playback.refresh_after_change();
     }
 
-    /// Somebody who steps or acts after an invitation wants the story's sentence.
+    /// Somebody who steps, seeks or acts between invitations wants the story's sentence.
     pub fn note_msg(&mut self, msg: &Msg, player: &Player) {
-        self.has_moved_on |= matches!(msg, Msg::Forward(_) | Msg::Back(_) | Msg::Act(_))
-            && matches!(self.tour.position(player), Position::After(1..));
+        self.has_moved_on |=
+            matches!(msg, Msg::Forward(_) | Msg::Back(_) | Msg::Seek(_) | Msg::SeekTime(_) | Msg::Act(_))
+                && matches!(self.tour.position(player), Position::After(_));
     }
 
     /// Renders the panel and the line.
     pub fn views(&self, player: &Player) -> (Html, Html) {
         let content = self.content(player);
         let has_line = content.position != Position::Elsewhere;
-        let is_resting = !self.has_moved_on && !player.pace.is_playing();
-        let line = has_line.then(|| memo_view((content.clone(), is_resting), line_view));
+        let is_due = match content.position {
+            Position::After(0) => is_outside_opening(player),
+            Position::After(_) => !player.pace.is_playing(),
+            Position::During(_) | Position::Elsewhere => false,
+        };
+        let line = has_line.then(|| memo_view((content.clone(), is_due && !self.has_moved_on), line_view));
         (memo_view(content, panel_view), line.unwrap_or_default())
     }
 
@@ -132,6 +138,15 @@ impl StartPanel {
     }
 }
 
+/// Whether the opening has been told, or has yet to be played.
+fn is_outside_opening(player: &Player) -> bool {
+    let branch = player.current_branch();
+    let now = player.current_instant();
+    let is_waiting = !player.pace.is_playing() && now == branch.setup.opening_for_reader(&branch.inputs);
+    let scene = branch.setup.scene.and_then(|id| player.lab().scene(id));
+    is_waiting || scene.is_some_and(|scene| now.at >= scene.until)
+}
+
 /// The button is never disabled or replaced, so that it keeps the focus.
 fn button_view(content: &Content) -> Html {
     let action = content.action;
@@ -142,16 +157,17 @@ fn button_view(content: &Content) -> Html {
     }
 }
 
-/// The line stands around the story's sentence. While the run rests after an invitation, the outcome takes the
-/// sentence's place.
-fn line_view((content, is_resting): &(Content, bool)) -> Html {
+/// The line stands around the story's sentence. Before each invitation, the tour's paragraph takes the sentence's
+/// place: first the lab's purpose, and then each outcome.
+fn line_view((content, has_paragraph): &(Content, bool)) -> Html {
     let is_outcome = matches!(content.position, Position::After(1..));
-    let shows_outcome = is_outcome && *is_resting;
+    // The purpose needs the title's line too.
+    let is_purpose = *has_paragraph && !is_outcome;
     html! {
-        <section class="start-line" aria-label={t!(tab: "Start")} data-outcome={shows_outcome.then_some("")}>
+        <section class="start-line" aria-label={t!(tab: "Start")} data-outcome={has_paragraph.then_some("")}>
             <p aria-live="polite">
-                if shows_outcome || !is_outcome { <b>{ content.heading.clone() }</b> }
-                if shows_outcome { { " " }{ content.text.clone() } }
+                if *has_paragraph || !is_outcome { <b class={class!(is_purpose.then_some("unseen"))}>{ content.heading.clone() }</b> }
+                if *has_paragraph { { " " }{ content.text.clone() } }
             </p>
             { button_view(content) }
         </section>
