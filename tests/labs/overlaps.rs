@@ -166,7 +166,10 @@ impl Screen {
             let Some((text, at)) = now.get(&flight.number) else { continue };
             let is_sent = light.subject.and_then(|it| it.event).is_some_and(|it| it.events == flight.sent_by);
             assert!(
-                !self.is_narrated || is_sent || flight.emphasis == Emphasis::Subject,
+                !self.is_narrated
+                    || light.subject.is_none()
+                    || is_sent
+                    || flight.emphasis == Emphasis::Subject,
                 "{flight:?} has a label"
             );
             let is_new = self.labelled.insert((flight.number, flight.message_dot.gone));

@@ -28,7 +28,7 @@ const PARKED_MAX: usize = 120;
 /// In how many rows along its route a label can stand, and one that waits for the reader.
 const ROWS: u32 = 3;
 const WAITING_ROWS: u32 = 7;
-/// A minor message's name can be read only if it lasts this many times longer than the quickest message that is drawn.
+/// A message's name can be read only if it lasts this many times longer than the quickest message that is drawn.
 const READING_TIME: f64 = 2.0;
 /// The opacity to which a lost message fades.
 const FAINT: f64 = 0.25;
@@ -249,14 +249,16 @@ impl Tokens<'_> {
         let flight = message.flight;
         let is_futile = message.is_minor() && (message.is_blocked || flight.is_lost());
         // Beside its cross, the label would lie on the opposite line.
-        let is_left_out =
-            self.light.is_narrated || is_futile || flight.message_dot.gone && flight.has_own_line;
+        let is_on_line = flight.message_dot.gone && flight.has_own_line;
+        // Between beats, nothing but its label says what a message is.
+        let is_aside = self.light.is_narrated && (self.light.subject.is_some() || message.is_minor());
+        let is_left_out = is_aside || is_futile || is_on_line;
         !flight.dim && (self.has_to_be_seen(message) || !is_left_out)
     }
 
     fn is_fleeting(&self, message: &Message) -> bool {
         let factor = self.moment.speed * if self.light.is_figure { 1.0 } else { READING_TIME };
-        message.is_minor()
+        (message.is_minor() || self.light.is_narrated)
             && self.moment.trace.message(message.flight.number).is_some_and(|it| is_quick(it, factor))
     }
 
