@@ -58,7 +58,9 @@ pageTest(
     const purpose = page.locator(".start-line").getByText(/With Raft, five servers keep one log/);
     await eventually("the opening has been told", () => purpose.isVisible());
     assert.deepEqual(await boxOf(stage(page)), room);
-    await button(page, /^Write/).first().click();
+    await button(page, /^Write/)
+      .first()
+      .click();
     await purpose.waitFor({ state: "detached" });
   },
 );
