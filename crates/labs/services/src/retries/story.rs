@@ -1,7 +1,7 @@
 netsplit_sim::story! {
     all STORY;
     ORDERS "retries.orders" "An order for a lamp goes from {0} to {1}.";
-    SERVES "retries.serves" "After handling a call from {1}, {0} replies.";
+    SERVES "retries.serves" "{0} finishes handling a call from {1}.";
     TRIES_AGAIN "retries.tries-again" "No reply came in time, so {0} calls {1} again (attempt {2})." => "retry";
     GIVES_UP "retries.gives-up" "{0} gives up on a request, because attempt {1} has timed out." => "given up" => "abandoned";
     BUDGET_EMPTY "retries.budget-empty" "{0} gives up after a timeout: its retry budget is used up." => "budget used up";
