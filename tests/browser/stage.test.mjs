@@ -76,17 +76,17 @@ pageTest(
   { route: "#/raft?seed=42", quick: true },
   async ({ page }) => {
     await oneLeader(page);
-    const [all, left, right] = await Promise.all([stage(page), node(page, "n1"), node(page, "n3")].map(boxOf));
+    const [all, left, right] = await Promise.all([stage(page), node(page, "n5"), node(page, "n1")].map(boxOf));
     const x = (left.x + left.width + right.x) / 2;
     await stroke(page, [
       [(x - all.x) / all.width, 0.05],
       [(x - all.x) / all.width, 0.6],
     ]);
-    await page.getByRole("button", { name: /^Heal partition between (n1 n2 Ben and|.* and n1 n2 Ben$)/ }).waitFor();
+    await page.getByRole("button", { name: /^Heal partition between (n4 n5 Ann and|.* and n4 n5 Ann$)/ }).waitFor();
     await glided(page);
     const line = await boxOf(cuts(page));
     assert.ok(line.width < 16 && line.height > 0.8 * all.height, JSON.stringify(line));
-    assert.ok((await boxOf(node(page, "n1"))).x < line.x, "left stays left");
+    assert.ok((await boxOf(node(page, "n5"))).x < line.x, "left stays left");
     await stage(page)
       .locator("[data-side-works=true]")
       .filter({ hasText: /3 of 5: ?a majority/ })

@@ -150,7 +150,8 @@ impl Tokens<'_> {
     }
 
     /// Places the one label of some copies, in its fullest form that has room at a route. Failing that, a label that
-    /// has to be seen takes the nearest room anywhere. So does any in a still picture, if a line can join it.
+    /// has to be seen takes the nearest room anywhere. So does any in a still picture or between beats, if a
+    /// line can join it.
     fn find_room(&self, copies: &[usize], space: &mut Space) -> Option<(usize, Placed)> {
         let first = &self.messages[copies[0]];
         let labels = self.labels(first);
@@ -170,7 +171,8 @@ impl Tokens<'_> {
             }
         }
         let is_needed = self.has_to_be_seen(first);
-        let is_calm = !self.moment.is_playing && !self.is_terse && !first.is_minor();
+        let is_calm =
+            (!self.moment.is_playing || self.light.is_narrated) && !self.is_terse && !first.is_minor();
         let mut forms = labels
             .iter()
             .enumerate()
