@@ -11,6 +11,7 @@ use netsplit_engine::lab::Lab;
 use netsplit_engine::player::Player;
 use netsplit_engine::scenario::preset;
 use netsplit_sim::{DelayDistribution, DelayRule, GivenLine, Input, MS, NodeId, NodeSet, Site};
+use netsplit_test_support::effort::share_of;
 use netsplit_test_support::runs::player_of;
 
 const NAMES: [&str; Site::MAX] = ["Frankfurt", "Dublin", "Paris", "Oslo", "Rome", "Bern", "Riga", "Lyon"];
@@ -57,7 +58,7 @@ fn misplaced(player: &Player, layout: &Layout, headings: &[SiteHeading]) -> Vec<
 pub fn each_node_is_shown_in_its_site_also_when_one_is_down_or_cut_through(lab: &'static Lab) {
     let light = Highlights::default();
     let mut wrong = Vec::new();
-    for count in [2, 3, 4, Site::MAX] {
+    for count in share_of(lab.about.id, [2, 3, 4, Site::MAX]) {
         let mut player = with_sites(lab, count);
         if player.frame().is_swarm() {
             continue;

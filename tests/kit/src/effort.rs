@@ -10,3 +10,9 @@ pub fn effort<T>(usual: T, thorough: T) -> T {
 pub fn first_seed() -> u64 {
     std::env::var("NETSPLIT_SEED").map_or(1, |text| text.parse().expect("NETSPLIT_SEED is a number"))
 }
+
+/// Returns all `cases` in a thorough run. Otherwise it returns one, so that the labs share the cases among them.
+pub fn share_of<T, const COUNT: usize>(lab: &str, cases: [T; COUNT]) -> impl Iterator<Item = T> {
+    let turn = lab.bytes().map(usize::from).sum::<usize>() % COUNT;
+    cases.into_iter().skip(effort(turn, 0)).take(effort(1, COUNT))
+}
