@@ -401,11 +401,14 @@ impl<'a> Search<'a> {
         // A composition gives up the cards' secondary rows before it gives way to another arrangement.
         let composed = Search { is_composed: true, ..*self };
         let mut roomy = levels.iter().take_while(|(detail, _)| !detail.is_cramped());
-        if !self.is_composed && self.home.is_none() && roomy.any(|it| composed.best_of(*it, 1.0).is_some()) {
+        let wants_large_text = self.request.is_presenting && !self.request.is_outline;
+        let least = if wants_large_text { PROJECTOR_SCALE } else { 1.0 };
+        if !self.is_composed && self.home.is_none() && roomy.any(|it| composed.best_of(*it, least).is_some())
+        {
             return composed.best();
         }
         let usual = self.first_that_fits(levels, 1.0).or_else(|| self.best_of(speck, 0.0))?;
-        if !self.request.is_presenting || self.request.is_outline {
+        if !wants_large_text {
             return Some(usual);
         }
         // A projector trades detail for large text, but never the subject or a figure.
