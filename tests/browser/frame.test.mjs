@@ -9,7 +9,6 @@ import {
   go,
   lab,
   menu,
-  node,
   openDiagram,
   pause,
   play,
@@ -19,7 +18,6 @@ import {
   slider,
   split,
   stage,
-  status,
   tab,
   tool,
 } from "./support/lab.mjs";
