@@ -126,8 +126,10 @@ async function follow(link, digest) {
 async function opened(title, steps) {
   const { until, button, complaints } = globalThis.tour;
   const lab = await until("a lab", () => document.querySelector("[data-lab]"));
+  // A selection's action is in its menu if it doesn't fit in the row.
+  const openMenu = () => document.querySelector("[role=toolbar] [aria-expanded=false]")?.click();
   for (const step of steps) {
-    if (step.length > 1) (await until(`the button ${step}`, () => button(step))).click();
+    if (step.length > 1) (await until(`the button ${step}`, () => button(step) ?? openMenu())).click();
     else {
       lab.focus();
       lab.dispatchEvent(new KeyboardEvent("keydown", { key: step, code: step === "1" ? "Digit1" : "", bubbles: true, cancelable: true }));
