@@ -22,10 +22,10 @@ for (let run = 0; run < RUNS; run++) {
   await open(page, `${server.url}/#/code`);
   const start = performance.now();
   await page.locator("input[type=file]").setInputFiles(module);
-  await page.waitForFunction(() => document.querySelector(".narration")?.textContent.includes("to broadcast"));
+  await page.locator("[data-sentence]").waitFor();
   const seconds = (performance.now() - start) / 1000;
   await page.waitForTimeout(PLAYBACK_MS);
-  console.log(`five nodes get their first request after ${seconds.toFixed(1)} s, and then play in ${(await privateMegabytes(browser)).toFixed(0)} MB`);
+  console.log(`five nodes answer their first request after ${seconds.toFixed(1)} s, and then play in ${(await privateMegabytes(browser)).toFixed(0)} MB`);
   await browser.close();
 }
 await server.close();
