@@ -1,11 +1,12 @@
 //! Measures and places a [`Grid`]. A column or a row is as large as what it holds. One that nothing has to itself is a
 //! *way* for messages, and the ways share the spare room.
 
+use super::FigureRole;
 use super::flow::Flow;
 use super::tree::{Grid, Span, Tree};
 use crate::stage::layout::{Extent, Layout};
 use crate::stage::primitives::geometry::{Point, Rect};
-use crate::stage::primitives::measures::{PADDING, SPACE};
+use crate::stage::primitives::measures::{GAP, HAIR, PADDING, SPACE};
 use netsplit_sim::{Axis, CardId, Spacing};
 use std::ops::Range;
 
@@ -104,7 +105,7 @@ impl Flow<'_> {
             let Tree::Card(card) = *tree else { return self.extent(tree) };
             let (above, below) = self.reach(grid, &span[1]);
             let size = |widen| Point::new(self.card_width(card, widen), above + below);
-            Extent { min: size(self.widen(card)), max: size(WIDEN_MAX) + Point::new(0.0, AIR) }
+            Extent { min: size(self.widen(card)), max: size(WIDEN_MAX) + Point::new(PADDING, AIR) }
         };
         let extents: Vec<Extent> = grid.items.iter().map(extent).collect();
         let stage = Point::new(self.request.viewport.size.0, self.request.viewport.size.1);
@@ -170,7 +171,7 @@ impl Flow<'_> {
                     let equals = grid.items.iter().filter(|(other, _)| is_equal(other));
                     let width = equals.fold(room.width, |width, (_, span)| width.min(area(span).width));
                     let mut widen = self.widen(*card);
-                    while widen < WIDEN_MAX && self.card_width(*card, widen + WIDEN_STEP) <= width {
+                    while widen < WIDEN_MAX && self.card_width(*card, widen + WIDEN_STEP) <= width - PADDING {
                         widen += WIDEN_STEP;
                     }
                     let (above, below) = self.reach(grid, &span[1]);
@@ -180,7 +181,13 @@ impl Flow<'_> {
                     out.spots[card.index()] = spot;
                     room = spot.room;
                 }
-                Tree::Figure(figure) => out.figures.push((*figure, room)),
+                Tree::Figure(figure) => {
+                    // A chart has no outline, so its title needs more distance from the cards above it.
+                    let is_chart = self.request.figures[usize::from(*figure)].role == FigureRole::Chart;
+                    let top = if is_chart && span[1].start > 0 { GAP + HAIR } else { 0.0 };
+                    let below = Rect { height: room.height - top, ..room.moved(Point::new(0.0, top)) };
+                    out.figures.push((*figure, below));
+                }
                 _ => self.place(tree, room, out),
             }
             taken.push(room);

@@ -21,7 +21,7 @@ const LEFT: Point = Point::new(-1.0, 0.0);
 pub fn draw_above(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
     let font = font(bubble);
     let lines = font.two_condensed_lines(&bubble.text, room.width - MARGINS);
-    let width = (font.widest(&lines).max(SPACE) + 2.0 * TEXT_PADDING).min(room.width);
+    let width = width(&lines, font).min(room.width);
     let height = height(&lines, font);
     let rect = Rect::new(room.middle().x - width / 2.0, room.bottom() - TAIL - height, width, height);
     draw(out, bubble, &lines, rect, DOWN);
@@ -30,8 +30,8 @@ pub fn draw_above(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
 /// Draws a bubble in `room`, to the right of a person's name.
 pub fn draw_beside(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
     let font = font(bubble);
-    let width = room.width - TAIL;
-    let lines = font.two_condensed_lines(&bubble.text, width - MARGINS);
+    let lines = font.two_condensed_lines(&bubble.text, room.width - TAIL - MARGINS);
+    let width = width(&lines, font).min(room.width - TAIL);
     let height = height(&lines, font).min(room.height);
     draw(
         out,
@@ -44,6 +44,10 @@ pub fn draw_beside(out: &mut CardDrawing, bubble: &Bubble, room: Rect) {
 
 fn font(bubble: &Bubble) -> Font {
     if bubble.is_bad { Font::SmallBold } else { Font::Small }
+}
+
+fn width(lines: &[String], font: Font) -> f64 {
+    font.widest(lines).max(SPACE) + 2.0 * TEXT_PADDING
 }
 
 fn height(lines: &[String], font: Font) -> f64 {

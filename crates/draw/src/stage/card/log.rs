@@ -6,7 +6,7 @@ use super::{CardContext, CardDrawing};
 use crate::stage::layout::Detail;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::kind::Kind;
-use crate::stage::primitives::measures::{PADDING, SMALL_CORNER};
+use crate::stage::primitives::measures::{HAIR, PADDING, SMALL_CORNER};
 use crate::stage::primitives::shape::{Align, Shapes};
 use crate::stage::primitives::text::{CONDENSED, Font};
 use netsplit_sim::{Cell, CellState, Figure, Log, LogMark, Part, Picture};
@@ -29,8 +29,9 @@ const MANY_TERMS: usize = 4;
 const TERM_SHARE_MAX: f64 = 0.6;
 /// The height that its indices add to a log. They also reach into the padding above it.
 pub const NUMBERS: f64 = 11.0;
-/// The height of a mark's name.
+/// The height of a mark's name, and how far it reaches below its card.
 const PILL: f64 = 16.0;
+pub const OVERHANG: f64 = PILL + HAIR;
 
 /// What the logs of a picture have in common.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -208,12 +209,7 @@ pub fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, Str
     vec![("data-cell", name.to_owned()), ("data-index", index.to_string()), ("data-committed", committed)]
 }
 
-/// Returns how far the name of a mark reaches below its card. It lies on the edge, unless it would cover a clock there.
-pub fn overhang(has_clock: bool) -> f64 {
-    if has_clock { PILL } else { PILL / 2.0 }
-}
-
-/// Draws a line between two cells, with its name on a pill at the card's lower edge if its room goes that far.
+/// Draws a line between two cells, with its name on a pill below the card if its room goes that far.
 fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
     let Some(before) = (mark.after + 1).checked_sub(window.first).filter(|nth| *nth <= window.slots) else {
         return;
@@ -221,15 +217,15 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
     let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
     let top = window.rect.at.y - GAP;
     let bottom = window.rect.bottom() + GAP;
-    let pill_bottom = out.body.height + overhang(out.clock.height > 0.0);
+    let pill_bottom = out.body.height + OVERHANG;
     if mark.label.is_empty() || out.body.at.y + pill_bottom > out.room.bottom() + 0.5 {
         out.contents.line(Point::new(x, top), Point::new(x, bottom), (Kind::LogMark, ""));
         return;
     }
     let width = (Font::SmallBold.width(&mark.label) + 2.0 * PADDING).min(out.body.width);
     // The pill points backwards if it can, because new cells travel just ahead of the line.
-    let pill = Rect::new((x + 1.0 - width).max(0.0), pill_bottom - PILL, width, PILL);
-    out.contents.line(Point::new(x, top), Point::new(x, pill.middle().y), (Kind::LogMark, ""));
+    let pill = Rect::new((x + PADDING - width).max(0.0), pill_bottom - PILL, width, PILL);
+    out.contents.line(Point::new(x, top), Point::new(x, pill.at.y), (Kind::LogMark, ""));
     out.contents.rect(pill, PILL / 2.0, (Kind::LogMarkLabel, "tone-good"));
     out.contents.text_within(
         &mark.label,

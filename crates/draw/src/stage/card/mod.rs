@@ -34,7 +34,7 @@ use super::layout::{Detail, Spot};
 use super::primitives::geometry::{Point, Rect};
 use super::primitives::icons;
 use super::primitives::kind::{Kind, Sign};
-use super::primitives::measures::{GAP, HAIR, SMALL_CORNER, USUAL_NAME};
+use super::primitives::measures::{GAP, HAIR, SMALL_CORNER, TAP_TARGET, USUAL_NAME};
 use super::primitives::shape::{Align, Shapes, Style, Text, card_tone, hue};
 use super::primitives::text::{CONDENSED, Font};
 use crate::numbers::px;
@@ -324,7 +324,10 @@ impl CardDrawing {
         let width = self.body.width;
         let height = self.body.height;
         let style = header_style(card, cx);
-        if height <= HEADER {
+        // A card that is only as high as a finger needs is all header.
+        let is_bare = size::shown_parts(card, self.detail).is_empty() && card.clock_entries == 0;
+        let header = if is_bare && height <= TAP_TARGET { height } else { HEADER };
+        if height <= header {
             self.ground.rect(self.outline(), CORNER, style);
         } else {
             let radius = px(CORNER);
@@ -333,7 +336,7 @@ impl CardDrawing {
             let data = format!("M0 {0}V{radius}{arc} -{radius}h{straight}{arc} {radius}V{0}Z", px(HEADER));
             self.ground.path(data, style);
         }
-        let y = f64::midpoint(HEADER, 1.0);
+        let y = f64::midpoint(header, 1.0);
         let has_icon = self.header_icon(card, Point::new(ICON_MIDDLE, y), cx);
         let left = if has_icon { AFTER_ICON } else { PADDING_X };
         let right = width - PADDING_X;
@@ -349,7 +352,7 @@ impl CardDrawing {
         let title = cx.condensed_name(&card.title, Font::Bold, room);
         let used =
             self.contents.text_within(&title, room, Point::new(left, y), Align::Start, Font::Bold, ("", ""));
-        let rest = Rect::new(left + used + GAP + HAIR, 0.0, right - left - used - GAP - HAIR, HEADER + 1.0);
+        let rest = Rect::new(left + used + GAP + HAIR, 0.0, right - left - used - GAP - HAIR, header + 1.0);
         self.header_status(card, &status, rest, cx);
     }
 

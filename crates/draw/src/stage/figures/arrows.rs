@@ -47,7 +47,9 @@ pub fn draw(out: &mut Shapes, space: &mut Space, arrows: &[LabelledArrow], layou
             (Some(words), _) => stuck(out, space, &route, label, words, layout),
             // Two cards that have told each other the same share one line and one label.
             (_, Some(back)) if back.label == *label && from > to => line(out, &route, told),
-            (_, Some(back)) if back.label != *label => routes.push((route.aside(KEEP_RIGHT), told)),
+            (_, Some(back)) if back.label != *label => {
+                routes.push((keeping_right(route, told, layout), told))
+            }
             _ => routes.push((route, told)),
         }
     }
@@ -56,7 +58,14 @@ pub fn draw(out: &mut Shapes, space: &mut Space, arrows: &[LabelledArrow], layou
         if note.text.is_empty() {
             continue;
         }
-        let areas = LABEL_PLACES.map(|share| pill_area(&note.text, route.at(share)));
+        let size = pill_area(&note.text, Point::default());
+        let right = route.direction_at(0.5).turned();
+        let beside = f64::midpoint(right.x.abs() * size.width, right.y.abs() * size.height) + GAP;
+        let row = |by: f64| LABEL_PLACES.map(|share| size.moved(route.at(share) + right * by));
+        let mut areas = [0.0, beside, -beside, beside + SPACE].map(row).concat();
+        areas.retain(|area| {
+            area.distance_to(route.at(1.0)) > COLOURED_HEAD && space.is_free(area.inflated(HAIR))
+        });
         // On a crossing, a label could belong to either arrow.
         let is_clear = |area: &&Rect| {
             let mut others = routes.iter().filter(|(other, _)| other != route);
@@ -70,6 +79,14 @@ pub fn draw(out: &mut Shapes, space: &mut Space, arrows: &[LabelledArrow], layou
             space.draw(claim, |out, area| plate(out, lines, area, note.tone, *is_filled));
         }
     }
+}
+
+/// Returns the route of one of two opposite arrows.
+fn keeping_right(route: Route, told: &LabelledArrow, layout: &Layout) -> Route {
+    let Route::Straight(start, end) = route else { return route.aside(KEEP_RIGHT) };
+    // Moved aside, an end can be in the air or inside its card, so the line starts from further in.
+    let inwards = (end - start).unit() * 2.0 * SPACE;
+    Route::Straight(start - inwards, end + inwards).aside(KEEP_RIGHT).touching(layout, told.from, told.to)
 }
 
 /// Draws a message that waits in front of a barrier, with `words` beside it.

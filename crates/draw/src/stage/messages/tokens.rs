@@ -268,8 +268,9 @@ impl Tokens<'_> {
     /// tell apart the messages that wait to be delivered, and those in a figure's channels.
     fn share_a_label(&self, one: &Message, other: &Message) -> bool {
         let [a, b] = [one.flight, other.flight];
+        let is_in_channel = |it: &Message| it.flight.has_own_line && !it.is_minor();
         let is_alone =
-            |it: &Message| it.is_waiting || it.flight.has_own_line || self.selected == Some(it.flight.number);
+            |it: &Message| it.is_waiting || is_in_channel(it) || self.selected == Some(it.flight.number);
         match () {
             () if a.number == b.number => true,
             () if is_alone(one) || is_alone(other) || a.message_dot.gone != b.message_dot.gone => false,

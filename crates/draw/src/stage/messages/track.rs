@@ -137,7 +137,7 @@ impl Track {
     }
 
     pub fn has_room(&self, flight: &Flight, size: Point, space: &Space) -> bool {
-        space.is_free(self.place(flight, size, 0.0))
+        space.is_free(self.place(flight, size, 0.0).inflated(HAIR))
     }
 
     pub fn is_leader_open(&self, flight: &Flight, size: Point, space: &Space) -> bool {
