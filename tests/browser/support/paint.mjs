@@ -32,6 +32,11 @@ export function obscuredTexts() {
     if (other) return other;
     const above = near.filter((mark) => marks.indexOf(mark) > place);
     const below = near.filter((mark) => marks.indexOf(mark) < place).reverse();
+    // Probing is slow, and most texts have the same surroundings as in an earlier frame.
+    const look = ({ element, box, fill, stroke }) => [element.cloneNode().outerHTML, box, fill, stroke];
+    const surroundings = JSON.stringify([area, above.map(look), below.map(look)]);
+    globalThis.clearSurroundings ??= new Set();
+    if (globalThis.clearSurroundings.has(surroundings)) return;
     for (let x = area.left; x <= area.right; x += 1.5) {
       for (const y of [area.top, (area.top + area.bottom) / 2, area.bottom]) {
         const point = new DOMPoint(x, y);
@@ -42,6 +47,7 @@ export function obscuredTexts() {
         if (seen && strokes(seen, point) && isThin(seen)) return seen;
       }
     }
+    globalThis.clearSurroundings.add(surroundings);
   }
   const grown = ({ left, right, top, bottom }) => ({ left: left - 2, right: right + 2, top: top - 2, bottom: bottom + 2 });
   // A broad stroke, such as a ring's band, is a ground rather than a line.
