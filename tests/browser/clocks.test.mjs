@@ -6,7 +6,11 @@ import { boxOf, button, dialog, eventually, lab, noDialog, node, openDiagram, pa
 const QUIET = "#/clocks?rate=0&delay_min=20&delay_max=20";
 
 const messages = (page) => page.locator("[data-message]");
-const clocks = (page) => page.locator(".st-clock").allTextContents();
+const clocks = (page) =>
+  page
+    .locator("[data-diagram] [data-row] text")
+    .allTextContents()
+    .then((texts) => texts.flatMap((text) => text.match(/\[[\d,]+\]/) ?? []));
 const pair = (page) => page.locator("[data-relation]");
 
 async function middle(locator) {
@@ -104,8 +108,9 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
   await page.keyboard.press("Escape");
   await openDiagram(page);
   const events = page.locator("circle[data-event]");
+  await events.first().waitFor();
   const at = async (n) => middle(page.locator(`circle[data-event="${n}"]`));
-  assert.equal(await events.count(), 6, "three starts, a send, a receipt, an event of C");
+  assert.equal(await events.count(), 3, "a send, a receipt, an event of C");
   await tab(page, "Inspect");
   await page.mouse.click(...(await at(4)));
   await page.getByRole("region", { name: "Selected event" }).waitFor();
@@ -135,7 +140,7 @@ pageTest("events are compared by Shift+click and from the list, and a button fin
 pageTest("dragging between lanes of the diagram sends a message", { route: QUIET }, async ({ page }) => {
   await seek(page, 50);
   await openDiagram(page);
-  const handles = page.locator(".st-send circle");
+  const handles = page.locator("[data-handle]");
   await handles.first().waitFor({ state: "attached" });
   assert.equal(await handles.count(), 3);
   await drag(page, handles.nth(0), handles.nth(2));

@@ -1,5 +1,5 @@
-import { assert, pageTest } from "./support/lib.mjs";
-import { boxOf, button, eventually, lab, oneLeader, openDiagram, seek, state, tab } from "./support/lab.mjs";
+import { assert, hostTest, pageTest } from "./support/lib.mjs";
+import { boxOf, button, eventually, lab, oneLeader, openDiagram, pause, seek, state, tab } from "./support/lab.mjs";
 
 // Clicks the centre of an element in the diagram.
 async function press(page, mark) {
@@ -26,34 +26,77 @@ pageTest("clicking an event seeks to it and shows its clocks, and Escape clears 
   await panel.getByText("What just happened").waitFor();
 });
 
-pageTest("panning and zooming the diagram leave the run unchanged", { route: "#/raft?seed=42" }, async ({ page }) => {
-  await oneLeader(page);
-  const before = await seek(page, 900);
-  const box = await boxOf(await openDiagram(page));
-  const middle = [box.x + box.width / 2, box.y + box.height / 2];
-  await page.mouse.move(...middle);
-  await page.mouse.down();
-  await page.mouse.move(middle[0] + 150, middle[1], { steps: 5 });
-  await page.mouse.up();
+const rows = (page) => page.locator("[data-diagram] [data-row]");
+const lanes = (page) => page.locator("[data-lane]").evaluateAll((all) => all.map((one) => one.dataset.lane));
+
+pageTest("scrolling the diagram leaves the run unchanged, and a search leads to its match", { route: "#/raft?seed=42&rate=5" }, async ({ page }) => {
+  const before = await seek(page, 2_000);
+  const diagram = await openDiagram(page);
+  await diagram.evaluate((element) => element.scrollTo(0, 0));
   await button(page, "Follow the run").click();
   await button(page, "Follow the run").waitFor({ state: "detached" });
-  for (const name of ["Zoom in", "Zoom out", "Zoom out", "Zoom out"]) await button(page, name).click();
-  await page.keyboard.down("Control");
-  await page.mouse.move(...middle);
-  await page.mouse.wheel(0, -200);
-  await page.keyboard.up("Control");
+  const [room, present] = [await boxOf(diagram), await boxOf(diagram.locator("[aria-current]"))];
+  assert.ok(present.y >= room.y && present.y + present.height <= room.y + room.height);
   assert.deepEqual(await state(page), before);
 
   await page.getByRole("searchbox", { name: "Find in the diagram" }).fill("leader");
   await button(page, "Previous match").click();
-  await eventually("a match", async () => (await state(page)).time < 900);
+  await eventually("a match", async () => (await state(page)).time < 2_000);
 });
 
-pageTest("clicking a lane's name hides the lane", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the rows are a list, and each leads to its instant", { route: "#/two-phase-commit?scenario=transfer", quick: true }, async ({ page }) => {
+  await seek(page, 200);
+  const diagram = await openDiagram(page);
+  const row = diagram.getByRole("listitem", { name: /Coordinator sends VOTE-REQ T1 to Bank A and Bank B/ });
+  const at = Number.parseFloat(await row.getAttribute("aria-label"));
+  await row.click({ position: { x: 4, y: 4 } });
+  await eventually("it is the present row", async () => (await row.getAttribute("aria-current")) === "true");
+  assert.equal(Math.floor((await state(page)).time), at);
+  await diagram.press("ArrowDown");
+  await eventually("the next row", async () => (await state(page)).time > at);
+});
+
+pageTest("routine messages unfold, and fold again", { route: "#/raft?seed=42&rate=0" }, async ({ page }) => {
+  await seek(page, 800);
+  const diagram = await openDiagram(page);
+  const fold = diagram.getByRole("listitem", { name: /later · \d+ routine messages/ }).last();
+  await fold.waitFor();
+  const folded = await rows(page).count();
+  await fold.click();
+  await eventually("more rows", async () => (await rows(page).count()) > folded + 5);
+  await button(page, "Fold routine messages").click();
+  await eventually("as before", async () => (await rows(page).count()) === folded);
+});
+
+pageTest("a lane can be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 500);
   await openDiagram(page);
-  const names = page.locator("title", { hasText: "Hide this lane" }).locator("+ text");
-  const first = await names.first().textContent();
-  await press(page, names.first());
-  await eventually(`the lane of ${first} is gone`, async () => !(await names.allTextContents()).includes(first));
+  await eventually("n1 has a lane", async () => (await lanes(page)).includes("n1"));
+  await page.getByText("Lanes", { exact: true }).click();
+  await page.getByRole("group", { name: "Lanes shown" }).getByRole("checkbox", { name: "n1" }).uncheck();
+  await eventually("its lane is gone", async () => !(await lanes(page)).includes("n1"));
 });
+
+pageTest("by hand, an open arrow can be delivered", { route: "#/clocks?by_hand=on&rate=0" }, async ({ page }) => {
+  await pause(page);
+  const diagram = await openDiagram(page);
+  const handles = diagram.locator("[data-handle]");
+  await handles.first().dragTo(handles.last());
+  const waiting = diagram.getByRole("listitem", { name: /hasn't arrived yet/ });
+  await waiting.locator("[data-arrow] text").click();
+  await button(page, "Deliver it").first().click();
+  await waiting.waitFor({ state: "detached" });
+  await diagram.getByRole("listitem", { name: /A sends .* to C$/ }).waitFor();
+});
+
+const host = (shown) => `<!doctype html><title>A commit</title><link rel="icon" href="data:,"><script type="module" src="/netsplit.js"></script>
+<netsplit-lab lab="two-phase-commit" scenario="transfer" at="135" autoplay="off" show="${shown}"></netsplit-lab>`;
+for (const [shown, stages] of [
+  ["diagram", 0],
+  ["both", 1],
+]) {
+  hostTest(`an embed with show="${shown}" has the diagram`, host(shown), {}, async ({ page }) => {
+    await page.getByRole("listitem", { name: /sends COMMIT T1/ }).waitFor();
+    assert.equal(await page.locator("[data-stage]").count(), stages);
+  });
+}

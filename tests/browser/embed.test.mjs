@@ -670,9 +670,9 @@ if (THOROUGH)
       await answer.waitFor();
       const [said, box] = await Promise.all([boxOf(answer), boxOf(lab.locator(".lesson-text"))]);
       assert.ok(said.y >= box.y && said.y + said.height <= box.y + box.height + 1, `the answer stands at ${said.y}, its box ends at ${box.y + box.height}`);
-      assert.equal(await lab.locator(".timeline-place").count(), 0);
+      assert.equal(await lab.locator("[data-diagram]").count(), 0);
       await lab.getByRole("button", { name: "Continue" }).click();
-      await eventually("the diagram is there", async () => (await boxOf(lab.locator(".timeline-place svg.st-svg"))).height > 100);
+      await eventually("the diagram is there", async () => (await boxOf(lab.locator("[data-diagram]"))).height > 100);
     },
   );
 

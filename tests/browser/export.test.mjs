@@ -110,7 +110,7 @@ if (THOROUGH)
       assert.ok(await form.getByRole("button", { name: "Save picture" }).isDisabled());
       await form.getByRole("textbox", { name: "Until (ms)", exact: true }).fill("500");
       const { bytes } = await saved(page, form, "Save picture");
-      assert.ok(bytes.toString().includes(">100 ms</text>") && bytes.toString().includes('fill="#191d26"'));
+      assert.ok(bytes.toString().includes("The run up to 100 ms is left out") && bytes.toString().includes('fill="#12151c"'));
       await form.getByRole("textbox", { name: "Scale" }).fill("80");
       await form.getByRole("alert").getByText("80 isn't a valid scale. Enter a number from 0.5 to 8.").waitFor();
       assert.deepEqual(await axe(page), []);
@@ -118,7 +118,7 @@ if (THOROUGH)
   );
 
 pageTest(
-  "a swarm exports as PNG, but its diagram and ShiViz log are refused",
+  "a swarm exports as PNG, also with its diagram, but its ShiViz log is refused",
   { route: "#/gossip?seed=7&nodes=1000", chromium: DOWNLOADS },
   async ({ page }) => {
     await seek(page, 300);
@@ -127,7 +127,7 @@ pageTest(
     assert.deepEqual(size(bytes), { width: 1920, height: 1280 });
     if (has("identify")) assert.ok(identified(bytes, "png").colours > 20);
     await choose(form, "Content", "Both");
-    await form.getByRole("alert").getByText("has room for 100 nodes, but this run has 1000 nodes").waitFor();
+    assert.ok(size((await saved(page, form, "Save picture")).bytes).height > 1280);
     await form.getByRole("button", { name: "Save for ShiViz" }).click();
     await form.getByText("only for runs with up to 100 nodes").waitFor();
   },

@@ -133,14 +133,14 @@ const inDiagram = (page, selector) =>
   page.getByRole("group", { name: /^Space-time diagram/ }).evaluate((diagram, selector) => {
     const { left, right, top, bottom } = diagram.getBoundingClientRect();
     const boxes = [...diagram.querySelectorAll(selector)].map((one) => one.getBoundingClientRect().toJSON());
-    return boxes.filter((box) => box.left > left + 40 && box.right < right && box.top >= top && box.bottom <= bottom);
+    return boxes.filter((box) => box.left >= left && box.right < right && box.top >= top && box.bottom <= bottom);
   }, selector);
 
 for (const id of ["clock-sync", "proof-of-work", "dfs", "gossip"]) {
   pageTest(`${id}: the diagram shows recent events after 8 s`, { route: `#/${id}` }, async ({ page }) => {
     await seek(page, 8_000);
     await openDiagram(page);
-    await eventually("events are in view", async () => (await inDiagram(page, "[data-event], .st-columns[d^=M]")).length > 0);
+    await eventually("events are in view", async () => (await inDiagram(page, "[data-event]")).length > 0);
   });
 }
 
@@ -149,9 +149,10 @@ pageTest("Vector clocks labels the diagram's events without overlaps", { route: 
   await button(page, "Vector clocks").click();
   await openDiagram(page);
   const labels = await eventually("labels", async () => {
-    const found = await inDiagram(page, ".st-clock");
+    const found = await inDiagram(page, "text");
     return found.length > 5 && found;
   });
+  assert.ok((await page.locator("[data-diagram] text").allTextContents()).filter((text) => /\[[\d,]+\]/.test(text)).length > 5);
   const overlap = (a, b) => a !== b && a.left < b.right - 1 && b.left < a.right - 1 && a.top < b.bottom - 1 && b.top < a.bottom - 1;
   assert.deepEqual(
     labels.filter((a) => labels.some((b) => overlap(a, b))),
@@ -159,23 +160,16 @@ pageTest("Vector clocks labels the diagram's events without overlaps", { route: 
   );
 });
 
-pageTest("the diagram starts closed and can be pulled up, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
+pageTest("the diagram starts closed, and its last lane can't be hidden", { route: "#/raft?seed=42" }, async ({ page }) => {
   await seek(page, 400);
   assert.equal(await page.locator("[data-event]").count(), 0);
   const diagram = await openDiagram(page);
-  const { height } = await boxOf(diagram);
-  const { x, y, width } = await boxOf(page.locator(".grip"));
-  await page.mouse.move(x + width / 2, y + 5);
-  await page.mouse.down();
-  await page.mouse.move(x + width / 2, y - 200, { steps: 4 });
-  await page.mouse.up();
-  await eventually("it is taller", async () => (await boxOf(diagram)).height > height + 100);
   await page.getByText("Lanes", { exact: true }).click();
   const lanes = page.getByRole("group", { name: "Lanes shown" }).getByRole("checkbox");
   for (let lane = 0; lane < 6; lane += 1) await lanes.nth(lane).uncheck();
   await eventually("the last lane stays", () => lanes.last().isDisabled());
   await button(page, "Diagram").click();
-  await button(page, "Zoom in").waitFor({ state: "detached" });
+  await diagram.waitFor({ state: "detached" });
 });
 
 pageTest("presenter mode keeps the diagram, the panels and the scenarios within reach", { size: "projector", route: "#/clocks" }, async ({ page }) => {

@@ -90,11 +90,11 @@ pageTest("a stroke across the swarm partitions it, and the button on the cut hea
 pageTest("the diagram shows the lanes of selected nodes", { route: ROUTE }, async ({ page }) => {
   await pause(page);
   await openDiagram(page);
-  await page.getByText("no room for 1,000 nodes").waitFor();
+  await page.locator("[data-lane]").first().waitFor();
   const at = await point(page);
   await page.mouse.click(at.x, at.y);
-  await page.locator(".st-lane").first().waitFor({ state: "attached" });
-  assert.equal(await page.locator(".st-lane").count(), 1);
+  const name = await page.getByRole("toolbar").first().getAttribute("aria-label");
+  await page.locator(`[data-lane="${name.match(/n\d+/)}"]`).waitFor();
 });
 
 pageTest("ten thousand nodes open and run", { route: "#/gossip?nodes=10000" }, async ({ page }) => {

@@ -72,7 +72,8 @@ for (const size of sample(PHONES, 2, 1)) {
         const sheet = name === "Diagram" ? page.getByRole("group", { name: /^Space-time diagram/ }) : page.getByRole("tabpanel", { name });
         const [box, play] = [await boxOf(sheet), await boxOf(button(page, "Play"))];
         assert.ok(box.y + box.height <= play.y, `${name} covers the playback controls`);
-        assert.ok((await boxOf(stage(page))).height >= 0.3 * size.height, `${name} leaves too little of the stage`);
+        const picture = name === "Diagram" ? sheet : stage(page);
+        assert.ok((await boxOf(picture)).height >= 0.3 * size.height, `${name} leaves too little of the picture`);
         assert.deepEqual(await sideways(page), [], name);
         await button(page, name === "Diagram" ? "Close the diagram" : "Close panels").click();
         await sheet.waitFor({ state: "hidden" });
@@ -167,7 +168,7 @@ if (THOROUGH)
     assert.deepEqual(await axe(page), []);
     for (const name of SHEETS) {
       await openSheet(page, name);
-      assert.deepEqual(await axe(page, { within: [".right", ".timeline"] }), [], name);
+      assert.deepEqual(await axe(page, { within: [".right", ".stage"] }), [], name);
     }
   });
 

@@ -87,7 +87,7 @@ fn assert_one_picture(author: &Player, staging: &Staging, sides: &[NodeSet]) {
     assert_listed_order(&player, &request(&player, SIZES[2], &light).arrange(), sides, &text);
 
     let how = FigureOptions { size: SIZES[0], big: false, ..PROJECTOR };
-    let seen = export::svg_with(author, &how, own_light).expect("it has a stage").svg;
+    let seen = export::svg_with(author, &how, &own_light).expect("it has a stage").svg;
     let lesson = Rc::new(read_lesson(&text).expect("it has been played"));
     let slides =
         SlideMaker::new(lesson, &Figure::default(), PROJECTOR).expect("it has been played").advance();

@@ -34,6 +34,10 @@ macro_rules! common_tests {
         tests_from! { overlaps, $id:
             shipping labels_are_calm_and_cover_nothing_through_a_kill_and_a_split,
         }
+        tests_from! { diagram, $id:
+            quick every_scenes_diagram_is_true_complete_and_legible,
+            slow under_random_faults_the_diagram_is_true_complete_and_legible,
+        }
         tests_from! { animation, $id:
             shipping the_openings_animation_shows_its_stills,
         }

@@ -35,7 +35,7 @@ pub fn save(player: &Player, name: &str) {
         };
         let narration = Narration { status: Some(player.status()), caption: Vec::new() };
         let bands = Bands::for_all(std::slice::from_ref(&narration), &how);
-        let frame = Screen::new(&how, bands).draw(&player.moment(), &Highlights::default(), &narration);
+        let frame = Screen::new(&how, bands).draw(player, &Highlights::default(), &narration);
         write(&format!("-{device}.svg"), &frame.svg(&how).svg);
     }
     write(".txt", &sentence(player));

@@ -18,6 +18,7 @@ mod chapters;
 mod composition;
 mod counted;
 mod demonstrations;
+mod diagram;
 mod disks;
 mod durability;
 mod explanations;

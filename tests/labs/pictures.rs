@@ -16,16 +16,17 @@ use netsplit_test_support::runs::player_of;
 const THEMES: [(&str, bool); 2] = [("light", false), ("dark", true)];
 
 fn stage(player: &Player, size: (f64, f64), dark: bool) -> String {
-    let how = FigureOptions {
-        what: FigureContent::Stage,
-        size,
-        scale: 1.0,
-        dark,
-        big: false,
-        is_outline: false,
-        span: None,
-    };
-    svg(player, &how).expect("a stage can be drawn").svg
+    drawn(player, FigureContent::Stage, size, dark)
+}
+
+/// Draws a diagram that fits on a printed page.
+fn diagram(player: &Player) -> String {
+    drawn(player, FigureContent::Diagram, (860.0, 900.0), false)
+}
+
+fn drawn(player: &Player, what: FigureContent, size: (f64, f64), dark: bool) -> String {
+    let how = FigureOptions { what, size, scale: 1.0, dark, big: false, is_outline: false, span: None };
+    svg(player, &how).expect("it has no span").svg
 }
 
 /// Compares the stage in both themes with the files whose paths begin with `name`.
@@ -46,7 +47,7 @@ pub fn the_stills_of_the_chapter_are_up_to_date(lab: &'static Lab) {
             other => panic!("{address}: {other:?}"),
         };
         let player = player_of(&scenario);
-        let still = stage(&player, (860.0, 480.0), false);
+        let still = if figure.is_diagram { diagram(&player) } else { stage(&player, (860.0, 480.0), false) };
         differences.extend(golden_files::difference(chapter_still(lab.about.id, number), &still));
     }
     golden_files::assert_unchanged(&differences);

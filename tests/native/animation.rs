@@ -73,14 +73,14 @@ fn a_refused_figure_has_a_remedy_and_leaves_the_old_file_alone() {
     let folder = folder("refused");
     let raster = |remedy| if cfg!(feature = "raster") { remedy } else { "--features raster" };
     for (name, arguments, remedy) in [
-        ("a.jpg", &["raft"][..], "Use .svg, .png or .gif"),
+        ("a.jpg", &["raft"][..], "Use .svg, .png, .gif or .mmd"),
         (
             "a.svg",
             &["rpc", "--seed", "1", "--animate", "--speed", "0.0001", "--until", "9s"],
             "an earlier end, with --from",
         ),
         ("a.svg", &["raft", "--animate", "--from", "2s", "--until", "1s"], "Choose a later end"),
-        ("a.svg", &["raft", "--animate", "--show", "diagram"], "Draw the diagram as a still"),
+        ("a.mmd", &["raft", "--animate"], "Mermaid can't move"),
         ("a.svg", &[BLOCKED, "--animate", "--width", "240", "--height", "240"], "choose a larger size"),
         ("a.svg", &["raft", "--hide", "tems"], "Choose from these: status"),
         ("a.gif", &["raft", "--scale", "8"], raster("Lower --scale")),
@@ -93,7 +93,7 @@ fn a_refused_figure_has_a_remedy_and_leaves_the_old_file_alone() {
         assert!(code == Some(2) && complaint.contains(remedy), "{arguments:?}: {complaint}");
         assert_eq!(std::fs::read_to_string(&file).expect("it is still there"), "old");
     }
-    assert_eq!(folder.read_dir().expect("it is there").count(), 4, "a partial file is left");
+    assert_eq!(folder.read_dir().expect("it is there").count(), 5, "a partial file is left");
 }
 
 #[test]

@@ -180,7 +180,6 @@ fn invalid_render_arguments_are_refused_with_a_reason() {
         (&["raft", "--width", "10"], "10 is not in 240..=8000"),
         (&["raft", "--scale", "9"], "should be a number from 0.5 to 8"),
         (&["raft", "--show", "diagram", "--from", "2s", "--until", "1s"], "must end after it starts"),
-        (&["gossip", "--set", "nodes=200", "--show", "both"], "this run has 200 nodes"),
         (&["no-such-file.json"], "cannot read no-such-file.json"),
         (&["#/m/AAAA"], "the link is damaged"),
     ] {
@@ -209,7 +208,7 @@ fn a_diagram_is_self_contained_in_both_themes() {
                 assert!(node.has_attribute(needed), "{theme}: {needed} of {:?}", node.text());
             }
         }
-        for name in ["n1", "n5", "Ann", "3100 ms"] {
+        for name in ["n1", "n5", "leader"] {
             assert!(texts.iter().any(|node| node.text() == Some(name)), "{theme}: {name}");
         }
         // Every referenced ID must be defined.
@@ -220,15 +219,27 @@ fn a_diagram_is_self_contained_in_both_themes() {
     assert_eq!(without_colours(&diagram(&[])), without_colours(&diagram(&["--theme", "dark"])));
 }
 
-/// As on the page, each event is drawn as a circle, and future events aren't drawn.
 #[test]
-fn a_diagram_draws_more_events_for_a_longer_span_and_omits_the_future() {
-    let circles = |args: &[&str]| diagram(args).matches("<circle").count();
-    let early = circles(&["--from", "0s", "--until", "200ms"]);
-    let all = circles(&["--from", "0s", "--until", "400ms"]);
-    assert!(early > 5 && all > early, "{early} {all}");
-    // A span in the future has no circles except the playhead and the newest event, which is always drawn.
-    assert!(circles(&["--from", "4s", "--until", "5s"]) <= 2);
+fn a_diagram_draws_more_for_a_longer_span_and_omits_the_future() {
+    let sends = |args: &[&str]| diagram(args).matches(" sends ").count();
+    let early = sends(&["--from", "0s", "--until", "175ms"]);
+    let all = sends(&["--from", "0s", "--until", "600ms"]);
+    assert!(all > early && all > 3, "{early} {all}");
+    assert_eq!(sends(&["--from", "4s", "--until", "5s"]), 0);
+}
+
+#[test]
+fn a_diagram_says_what_it_has_no_room_for() {
+    let low = figure(&["raft", "--scenario", "leader-dies", "--show", "diagram", "--height", "300"]);
+    assert!(low.contains("is left out") && low.contains("restarts"), "{low}");
+    let swarm = figure(&["gossip", "--set", "nodes=1000", "--at", "900ms", "--show", "diagram"]);
+    assert!(swarm.contains("other nodes"), "{swarm}");
+}
+
+#[test]
+fn an_animated_diagram_grows_row_by_row() {
+    let svg = figure(&["two-phase-commit", "--scenario", "transfer", "--animate", "--show", "diagram"]);
+    assert!(svg.contains("<set ") && ["VOTE-REQ T1", "COMMIT T1"].iter().all(|it| svg.contains(it)));
 }
 
 #[test]

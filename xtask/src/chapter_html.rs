@@ -106,8 +106,9 @@ impl Book {
         let still = still
             .replace(" id=\"", &format!(" id=\"f{number}-"))
             .replace("url(#", &format!("url(#f{number}-"));
+        let show = if figure.is_diagram { " show=\"diagram\"" } else { "" };
         let live = format!(
-            "<netsplit-lab lab=\"{lab}\" scenario=\"{scenario}\" height=\"var(--figure)\"></netsplit-lab>\n"
+            "<netsplit-lab lab=\"{lab}\" scenario=\"{scenario}\"{show} height=\"var(--figure)\"></netsplit-lab>\n"
         );
         format!(
             "<figure id=\"figure-{number}\">\n{}\

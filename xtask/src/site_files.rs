@@ -51,6 +51,7 @@ const PANEL_STYLES: &[&str] = &[
     "static/styles/panels/share.css",
     "static/styles/panels/experiments.css",
     "crates/draw/styles/diagram.css",
+    "static/styles/panels/diagram.css",
 ];
 
 const LESSON_STYLES: &[&str] = &[

@@ -15,6 +15,11 @@ pub fn round_steps() -> impl Iterator<Item = u64> {
     (0..u64::MAX.ilog10()).flat_map(|power| [1, 2, 5].map(|factor| factor * 10_u64.pow(power)))
 }
 
+/// Returns the interval between the ticks of a time axis with `scale` px per µs. It spans at least 90 px.
+pub fn tick_step(scale: f64) -> Micros {
+    round_steps().find(|step| *step as f64 * scale >= 90.0).unwrap_or(u64::MAX)
+}
+
 /// Formats a number with at most `places` decimals, such as `2` or `2.5`.
 pub fn number(value: f64, places: u32) -> String {
     rounded(value, places).to_string()
@@ -39,5 +44,15 @@ mod tests {
         assert_eq!(milliseconds(4_218_499), "4218.4 ms");
         assert_eq!([number(2.0, 1), number(-0.04, 1), number(-1.254, 2)], ["2", "0", "-1.25"]);
         assert_eq!([px(3.0), px(-0.04), px(12.345), px(-1.25)], ["3", "0", "12.3", "-1.3"]);
+    }
+
+    #[test]
+    fn ticks_are_round_and_far_enough_apart() {
+        assert_eq!(tick_step(40.0 / 15_000.0), 50_000);
+        for exponent in -7..0 {
+            let scale = libm::pow(10.0, f64::from(exponent));
+            let width = tick_step(scale) as f64 * scale;
+            assert!((90.0..=226.0).contains(&width), "{width} px at {scale}");
+        }
     }
 }

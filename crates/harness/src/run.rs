@@ -53,16 +53,15 @@ impl Run {
         crate::recording::json(&player, &self.world.verdicts())
     }
 
-    /// Draws the nodes at the end of the run, above a space-time diagram of the whole run. Needs the feature `svg`.
+    /// Draws the nodes at the end of the run, above the diagram of its messages. Needs the feature `svg`.
     ///
     /// # Errors
-    /// Fails if the run has too many nodes for a diagram.
+    /// Never fails.
     #[cfg(feature = "svg")]
     pub fn svg(&self) -> Result<String, netsplit_draw::export::FigureError> {
         use netsplit_draw::export::{self, FigureContent, FigureOptions};
         let player = netsplit_draw::text_export::play_scenario(self.lab, &self.scenario)
             .expect("the scenario has been played before");
-        let end = self.world.when().at;
         let options = FigureOptions {
             what: FigureContent::Both,
             size: (960.0, 360.0),
@@ -70,8 +69,7 @@ impl Run {
             dark: false,
             big: false,
             is_outline: false,
-            // The margin keeps the last event away from the edge.
-            span: Some((0, end + end / 20 + 1)),
+            span: None,
         };
         Ok(export::svg(&player, &options)?.svg)
     }

@@ -42,6 +42,8 @@ pub enum Element {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Figure {
     pub scenario: String,
+    /// Whether it shows the messages as a diagram, rather than the stage.
+    pub is_diagram: bool,
     /// The simulated time of the still, in µs.
     pub at: u64,
     pub caption: Vec<Inline>,
@@ -126,8 +128,11 @@ fn question(block: &str) -> Result<ReviewQuestion, ProblemKind> {
 }
 
 fn figure(block: &str) -> Result<Figure, ProblemKind> {
-    let [scenario, at, caption] = fields(block, ["figure ", "at ", "caption "], FIGURE)?;
+    let is_diagram = block.trim_start().starts_with("diagram ");
+    let kind = if is_diagram { "diagram " } else { "figure " };
+    let [scenario, at, caption] = fields(block, [kind, "at ", "caption "], FIGURE)?;
     Ok(Figure {
+        is_diagram,
         scenario: scenario.to_owned(),
         at: time(at).ok_or_else(|| ProblemKind::Form(at.to_owned(), FIGURE))?,
         caption: prose::line(caption)?,

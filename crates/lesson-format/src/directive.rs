@@ -13,10 +13,13 @@ const WORDS: &str = msg!(
      wrong, goal, allow, spare, victims, solution or `-`"
 );
 
-/// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the stage and
-/// the play and pause controls are always visible. `cells` no longer changes anything, but existing
+/// The parts of the page that a lesson can show and hide. They all start out hidden, whereas the play
+/// and pause controls are always visible. `cells` no longer changes anything, but existing
 /// lesson files use it.
 pub const PARTS: [&str; 5] = ["cells", "diagram", "panels", "scenarios", "tools"];
+
+/// The part that starts out shown. While it is hidden, the diagram takes its place.
+pub const STAGE: &str = "stage";
 
 /// The keyword that selects all of [`PARTS`] and all nodes.
 pub const EVERYTHING: &str = "everything";
@@ -199,7 +202,9 @@ fn parts(text: &str) -> Option<Vec<Part>> {
 fn page(text: &str, form: ProblemKind) -> Result<Vec<Part>, ProblemKind> {
     let parts = parts(text).ok_or(form)?;
     let unknown = parts.iter().find_map(|part| match part {
-        Part::Page(name) if !PARTS.contains(&&**name) && name != EVERYTHING => Some(name.clone()),
+        Part::Page(name) if !PARTS.contains(&&**name) && name != EVERYTHING && name != STAGE => {
+            Some(name.clone())
+        }
         _ => None,
     });
     unknown.map_or(Ok(parts), |name| Err(ProblemKind::Part(name)))

@@ -30,7 +30,7 @@ mod tests;
 mod words;
 
 pub use chapter::{Chapter, Element, Figure, ReviewQuestion, read_chapter};
-pub use directive::{EVERYTHING, PARTS, phrase};
+pub use directive::{EVERYTHING, PARTS, STAGE, phrase};
 pub use front::{id as lab_id, settings};
 pub use model::{
     Action, Answers, Block, Choice, Goal, Heading, Inline, Lesson, Move, Pace, Part, Phrase, Piece, Question,

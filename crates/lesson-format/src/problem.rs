@@ -1,6 +1,6 @@
 //! Errors in the source text of a lesson.
 
-use crate::{EVERYTHING, PARTS, SourcePos};
+use crate::{EVERYTHING, PARTS, STAGE, SourcePos};
 use netsplit_text::{fill, msg, t, tr};
 
 /// An error in a lesson, with its source position.
@@ -114,7 +114,7 @@ pub enum ProblemKind {
         t!(
             "the page has no part called `{name}`. Use {known}, or a role in braces",
             name = .0,
-            known = [&PARTS[..], &[EVERYTHING]].concat().join(", ")
+            known = [&PARTS[..], &[STAGE, EVERYTHING]].concat().join(", ")
         )
     )]
     Part(String),

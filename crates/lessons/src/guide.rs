@@ -81,6 +81,7 @@ pub(super) struct LessonState {
     pub hidden: Vec<NodeId>,
     pub is_outline: bool,
     pub shown: Vec<String>,
+    pub is_stage_hidden: bool,
     /// A preview of the step's first piece of text, shown while the run is still playing up to that point.
     pub preview: Option<Preview>,
     /// The number of pieces of text that had been shown when the pace was last adjusted.
@@ -162,6 +163,7 @@ impl Guide {
             is_outline: lesson.staging.as_ref().is_some_and(|staging| staging.is_outline),
             hidden: Vec::new(),
             shown: Vec::new(),
+            is_stage_hidden: false,
             preview: None,
             paced: None,
             sections_shown: 0,
@@ -253,6 +255,16 @@ impl Guide {
     pub fn shows(&self, part: &str) -> bool {
         self.current.shown.iter().any(|shown| shown == part)
             || (part == "tools" && self.current.attempt.is_some())
+    }
+
+    /// Returns whether the diagram has taken the stage's place.
+    pub fn is_stage_hidden(&self) -> bool {
+        self.current.is_stage_hidden
+    }
+
+    /// Returns whether a slide or a hand-out, which has room for one picture, shows the diagram.
+    pub fn prefers_diagram(&self) -> bool {
+        self.is_stage_hidden() || self.shows("diagram") && !self.shows("tools")
     }
 
     /// Renders a line, replacing each role with the nodes that currently hold it.

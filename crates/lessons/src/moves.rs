@@ -10,7 +10,7 @@ use netsplit_engine::scenario::given_names::parse_inputs;
 use netsplit_engine::scenario::text::{TextError, known_word, parse_setting};
 use netsplit_engine::scenario::{LimitError, Limits};
 use netsplit_kit::lab::Aim;
-use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role};
+use netsplit_lesson_format::{Action, EVERYTHING, PARTS, Pace, Part, Phrase, ProblemKind, Role, STAGE};
 use netsplit_sim::{GivenLine, Input, Label, NodeId, SettingError, When};
 
 /// The prefix that marks a wait for a property violation rather than for a milestone.
@@ -175,7 +175,9 @@ impl Guide {
             Part::Page(name) if name == EVERYTHING => {
                 self.current.shown = PARTS.map(str::to_owned).to_vec();
                 self.current.hidden.clear();
+                self.current.is_stage_hidden = false;
             }
+            Part::Page(name) if name == STAGE => self.current.is_stage_hidden = false,
             Part::Page(name) => self.current.shown.push(name.clone()),
             Part::Nodes(role) => {
                 let nodes = self.nodes(role, player)?;
@@ -188,6 +190,7 @@ impl Guide {
     fn hide(&mut self, part: &Part, player: &Player) -> Result<(), RoleNotHeld> {
         match part {
             Part::Page(name) if name == EVERYTHING => self.current.shown.clear(),
+            Part::Page(name) if name == STAGE => self.current.is_stage_hidden = true,
             Part::Page(name) => self.current.shown.retain(|shown| shown != name),
             Part::Nodes(role) => self.current.hidden.extend(self.nodes(role, player)?),
         }

@@ -30,6 +30,7 @@ pub fn highlights(guide: &Guide) -> Highlights {
         pointed: guide.focus().to_vec(),
         rings: guide.rings().to_vec(),
         is_outline: guide.is_outline(),
+        is_diagram: guide.is_stage_hidden(),
         ..guide.lesson().staging.as_ref().map_or_default(staging::highlights)
     }
 }
@@ -88,7 +89,7 @@ impl SlideMaker {
     pub fn advance(&mut self) -> Vec<(String, SvgFile)> {
         let how = self.how;
         let draw = |guide: &Guide, player: &Player| {
-            let is_diagram = guide.shows("diagram") && !guide.shows("tools");
+            let is_diagram = guide.prefers_diagram() || how.what != FigureContent::Stage;
             let light = highlights(guide).with_choices_of(&self.chosen);
             slide::figure(player, &light, is_diagram, has_caption_above(guide), &how)
         };

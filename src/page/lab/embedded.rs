@@ -3,18 +3,11 @@
 use super::controls::ControlSlots;
 use super::host_mode::{EmbedControls, EmbedOptions, HostMode};
 use super::{LabPage, frames};
-use crate::page::run::diagram::{AutoSizedDiagram, DiagramProps};
-use crate::page::widgets::lazy_view::lazy_view;
-use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_draw::breakpoints::{COLUMN_MAX, PHONE_MAX};
 use netsplit_draw::class::class;
 use netsplit_engine::controls::Notice;
 use netsplit_text::{t, tr};
 use yew::prelude::*;
-
-/// The space-time diagram, loaded lazily because embeds show it only in lessons.
-static DIAGRAM: Lazy<fn(&DiagramProps) -> Html> =
-    lazy!(desk: fn(&DiagramProps) -> Html = |props| html! { <AutoSizedDiagram ..props.clone() /> });
 
 impl LabPage {
     /// Returns the CSS classes for a narrow embed. A media query wouldn't work, because it would measure the
@@ -56,7 +49,6 @@ impl LabPage {
             <div class={class!("embedded", is_full.then_some("full"))} role="group" aria-label={t!("Netsplit: {title}", title)}>
                 <div class="embed-picture">
                     { self.stage_place([self.load_error(ctx).unwrap_or_default(), controls.goal, controls.status_line, below]) }
-                    { self.lesson_diagram() }
                 </div>
                 if embedding.controls != EmbedControls::None {
                     <div class={class!("embed-foot", is_told.then_some("told"))}>
@@ -74,15 +66,6 @@ impl LabPage {
     pub(super) fn embeds_pseudocode(&self) -> bool {
         matches!(&self.place, HostMode::Embedded(embedding) if embedding.shows_pseudocode)
             && self.player().lab().capabilities.has_pseudocode
-    }
-
-    /// Renders the diagram if the active lesson uses it.
-    fn lesson_diagram(&self) -> Html {
-        if !self.active_lesson.as_ref().is_some_and(|active_lesson| active_lesson.has_diagram()) {
-            return Html::default();
-        }
-        let props = DiagramProps::new(&self.playback, !self.is_lesson_without_tools(), &self.dispatch);
-        html! { <div class="embed-diagram">{ lazy_view("diagram", props, &DIAGRAM) }</div> }
     }
 
     /// Stops requesting animation frames while the lab is out of view.

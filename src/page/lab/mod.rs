@@ -16,6 +16,7 @@ mod pending_commands;
 mod sentence;
 mod status;
 mod update;
+mod views;
 
 use super::lesson::{ActiveLesson, OPEN_LESSON};
 use super::plugins::{self, WorkbenchProps};
@@ -353,7 +354,7 @@ impl LabPage {
                     <div class="run-status">{ controls.status }</div>
                     <div class="transport-place">{ controls.transport }{ parts.diagram_button }</div>
                     { self.lesson_card_view() }
-                    <div class="timeline">{ parts.diagram }</div>
+                    if self.has_diagram_below() { <div class="timeline">{ self.diagram() }</div> }
                 </main>
                 <aside class="right" aria-label={t!("Panels")}>
                     { controls.answer }
@@ -397,7 +398,7 @@ impl LabPage {
                 <div class="stage-top">{ above }</div>
                 <div class="stage-head">{ goal }</div>
                 <div class="status-place">{ status }</div>
-                <div class="stage" ref={self.stage.clone()}>{ self.drawing() }</div>
+                { self.views() }
                 { below }
             </div>
         }
@@ -432,17 +433,22 @@ impl LabPage {
         )
     }
 
-    fn drawing(&self) -> Html {
-        let Some(size) = self.size else { return unmeasured_stage_view() };
-        let is_presenting =
-            self.place.is_slide() || self.panels.as_ref().is_some_and(|panels| panels.is_presenting());
+    fn is_presenting(&self) -> bool {
+        self.place.is_slide() || self.panels.as_ref().is_some_and(|panels| panels.is_presenting())
+    }
+
+    fn drawing(&self, size: (f64, f64)) -> Html {
+        if self.size.is_none() {
+            return unmeasured_stage_view();
+        }
+        let is_presenting = self.is_presenting();
         stage_view(StageProps {
             player: self.playback.current_player(Side::Left).clone(),
             time: self.playback.playhead_time_us(),
             selection: self.playback.stage_selection(),
             tool: self.playback.tool,
             size,
-            big: is_presenting || self.should_enlarge_lesson_stage(),
+            big: is_presenting || self.should_enlarge_lesson_stage(size),
             is_presenting,
             reduced: self.reduced,
             insets: Some(if self.is_lesson_without_tools() { LESSON_INSETS } else { INSETS }),
@@ -453,8 +459,8 @@ impl LabPage {
     }
 
     /// Returns whether to enlarge the stage to match the large type of the lesson text next to it.
-    fn should_enlarge_lesson_stage(&self) -> bool {
-        let roomy = self.size.is_some_and(|(width, height)| width >= ROOMY.0 && height >= ROOMY.1);
+    fn should_enlarge_lesson_stage(&self, (width, height): (f64, f64)) -> bool {
+        let roomy = width >= ROOMY.0 && height >= ROOMY.1;
         roomy && !self.place.is_embedded() && self.is_lesson_without_tools()
     }
 

@@ -168,7 +168,9 @@ impl GuidedLesson {
         let known =
             self.vocabularies.get(self.guide.step()).filter(|_| self.wants_all_controls != Some(true));
         player.narrator.set_wording(known.map(|known| Rc::<Vocabulary>::clone(known) as Rc<dyn Wording>));
-        let highlights = highlights(&self.guide);
+        let mut highlights = highlights(&self.guide);
+        // The tools act on the stage.
+        highlights.is_diagram &= self.wants_all_controls != Some(true) && !self.is_in_task();
         if *self.highlights != highlights {
             self.highlights = Rc::new(highlights);
         }

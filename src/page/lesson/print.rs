@@ -13,7 +13,7 @@ use gloo_timers::callback::Timeout;
 use netsplit_catalogue::lazy::{Lazy, lazy};
 use netsplit_catalogue::route::{self, LessonSource, Route};
 use netsplit_catalogue::{labs, lessons};
-use netsplit_draw::diagram::figure as diagram;
+use netsplit_draw::diagram::{NoteCache, figure as diagram};
 use netsplit_draw::numbers::clock;
 use netsplit_draw::qr;
 use netsplit_draw::stage::static_figure::{INSETS, about, drawing};
@@ -231,8 +231,8 @@ struct Figure {
 
 /// Draws the figure for the current step, including its text alternative.
 fn figure(guide: &Guide, player: &Player) -> Figure {
-    let is_diagram = guide.shows("diagram") && !guide.shows("tools");
-    let drawing = if is_diagram { lanes(player) } else { stage(guide, player) };
+    let is_diagram = guide.prefers_diagram();
+    let drawing = if is_diagram { lanes(guide, player) } else { stage(guide, player) };
     Figure { drawing, is_diagram, time: clock(player.current_instant().at as f64) }
 }
 
@@ -247,12 +247,12 @@ fn stage(guide: &Guide, player: &Player) -> Html {
     }
 }
 
-/// Draws the space-time diagram. Diagrams of the same instant are identical, so they can share pattern ids.
-fn lanes(player: &Player) -> Html {
-    let id = format!("st{}", player.current_instant().events);
-    let (drawing, height) = diagram::drawing(player, SIZE, None, &id);
+fn lanes(guide: &Guide, player: &Player) -> Html {
+    let sheet =
+        diagram::Sheet { player, light: &highlights(guide), span: None, notes: &mut NoteCache::default() };
+    let diagram::Figure { drawing, height, about } = sheet.draw((SIZE.0, 2.0 * SIZE.1), 1.0, false);
     html! {
-        <svg class="st st-svg" viewBox={format!("0 0 {} {height}", SIZE.0)} role="img" aria-label={diagram::about(player)}>{ markup_view(drawing) }</svg>
+        <svg class="drawing stage-view" viewBox={format!("0 0 {} {height}", SIZE.0)} role="img" aria-label={about}>{ markup_view(drawing) }</svg>
     }
 }
 

@@ -72,7 +72,7 @@ pub fn actions_view(props: &ActionsProps) -> Html {
             <button class="btn danger" aria-label={t!("Split the network")} aria-haspopup="dialog" onclick={ask(Msg::Dialog(Some(Dialog::Split)))}
                 title={t!("You can also drag a line across the picture.")}>{ icon(icons::CUT) }{ t!("Split") }</button>
             <button class="btn" aria-label={t!("Heal the network")} aria-disabled={is_whole.to_string()} onclick={heal}>{ t!("Heal") }</button>
-            if props.offers_resizing && resizing(&player).is_some() { { nodes_menu(props) } }
+            if props.offers_resizing { <NodesMenu actions={props.clone()} /> }
             <MainButton player={props.player.clone()} dispatch={props.dispatch.clone()} />
             { action_bar_view(props) }
         </div>
@@ -85,7 +85,23 @@ pub fn action_bar_view(props: &ActionsProps) -> Html {
     html! { if let Some(bar) = bar { <ActionBarView {bar} dispatch={props.dispatch.clone()} /> } }
 }
 
-fn nodes_menu(props: &ActionsProps) -> Html {
+#[derive(Properties, PartialEq)]
+struct NodesMenuProps {
+    actions: ActionsProps,
+}
+
+#[component]
+fn NodesMenu(NodesMenuProps { actions: props }: &NodesMenuProps) -> Html {
+    // Asking in every refresh would take a twelfth of the page's time with 31 servers.
+    let player = props.player.get();
+    let run = (
+        props.player.ignoring_revision(),
+        player.timeline.branches.current_index(),
+        player.current_branch().setup.goal.is_some(),
+    );
+    if !*use_memo(run, |_| resizing(&player).is_some()) {
+        return Html::default();
+    }
     let name = t!("Add or remove nodes");
     let label = html! {
         <>

@@ -38,6 +38,7 @@ pub const EMBED: &str = "M5 4L1.5 8 5 12M11 4l3.5 4-3.5 4M9 3L7 13";
 pub const COMPARE: &str = "M2 3h5v10H2zM9 3h5v10H9z";
 pub const OUTLINE: &str = "M3 8a5 5 0 1010 0A5 5 0 003 8z";
 pub const CONTROLS: &str = "M2 5h12M2 11h12M6 3v4M10 9v4";
+pub const CLOSE: &str = "M4 4l8 8M12 4l-8 8";
 pub const DOWN: &str = "M4 6l4 4 4-4";
 pub const UP: &str = "M4 10l4-4 4 4";
 pub const MORE: &str = "M2.8 8h.4M7.8 8h.4M12.8 8h.4";

@@ -32,8 +32,8 @@ export const nativeViolation = (...args) => JSON.parse(spawnSync(netsplit(), ["e
 export const native = (...args) => JSON.parse(nativeText(...args, "--json"));
 
 // Runs a command with a temporary file as the value of `option`, and returns the file's contents.
-export function nativeFile(args, option) {
-  const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), "out");
+export function nativeFile(args, option, name = "out") {
+  const file = join(mkdtempSync(join(tmpdir(), "netsplit-")), name);
   execFileSync(netsplit(), [...args, option, file], { maxBuffer: 1 << 26 });
   return readFileSync(file, "utf8");
 }

@@ -6,7 +6,7 @@ use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::Selection;
 use netsplit_kit::script::run_command;
 use netsplit_lessons::example::run_of;
-use netsplit_sim::{MS, NodeId, Settings};
+use netsplit_sim::{MS, NodeId};
 use netsplit_test_kit::replay::typed_scenario;
 use netsplit_test_support::runs::{lab, player_of};
 use netsplit_time::clocks::Process;
@@ -20,38 +20,6 @@ fn clocks_go_on_from_their_given_values() {
     let clock = &player.world().downcast::<Process>().nodes()[1].disk.clock;
     assert_eq!((clock.lamport, &clock.vector[..]), (11, &[3, 4, 0][..]));
     assert_eq!(player.world().violation_count(), 0);
-}
-
-/// The diagram's chunks are drawn from left to right, so a label that extended into the next chunk would be
-/// crossed by that chunk's lines.
-#[test]
-fn no_label_in_the_diagram_extends_into_the_next_chunk() {
-    use netsplit_draw::diagram::causal::Highlighter;
-    use netsplit_draw::diagram::scale::{CHUNK, Lanes};
-    use netsplit_draw::diagram::scene::{ChunkContext, ClockLabel, Detail, clock_width};
-    use netsplit_engine::player::{Player, Setup};
-
-    let mut player = Player::new(Setup::new(lab("clocks"), Settings::new(), 1)).expect("the default run");
-    player.seek_time(2_000 * MS);
-    let context = ChunkContext {
-        trace: player.trace(),
-        axis: &netsplit_engine::player::queries::TimeAxis::of(&player.timeline),
-        edge: player.current_instant(),
-        scale: 0.002,
-        lanes: &Lanes::new(3, &netsplit_sim::SortedSet::default(), 226.0),
-        highlighter: &Highlighter::Off,
-        query: "",
-        offstage: &[],
-        names: player.node_names(),
-        detail: Detail::Full,
-        face: player.world().clock_display(),
-    };
-    let labels: Vec<_> = (0..10).flat_map(|chunk| context.scene(chunk).clocks).collect();
-    assert!(labels.iter().all(|ClockLabel { x, text, .. }| x + clock_width(text) / 2.0 < CHUNK));
-    assert!(
-        labels.iter().any(|ClockLabel { x, text, .. }| *x < clock_width(text) / 2.0),
-        "some label spans two pieces"
-    );
 }
 
 #[test]

@@ -1,22 +1,15 @@
-//! Tests the diagram's geometry on a real run of the first lab.
+//! Tests the message diagram against known runs. `tests/labs/diagram.rs` checks what holds in every lab.
 
 use netsplit_catalogue::labs;
 use netsplit_draw::diagram::causal::{Emphasis, Focus, Highlighter};
-use netsplit_draw::diagram::hit::{Pick, pick};
-use netsplit_draw::diagram::lanes::{MarkSymbol, Tint, marks, stretches};
-use netsplit_draw::diagram::scale::{Lanes, View, Window, chunk_span};
-use netsplit_draw::diagram::scene::{
-    ChunkContext, Detail, Scene, Size, detail, events_between, message_endpoints,
-};
-use netsplit_draw::stage::primitives::geometry::Point;
-use netsplit_engine::player::queries::TimeAxis;
+use netsplit_draw::diagram::rows::{End, Row};
+use netsplit_draw::diagram::{Diagram, figure, mermaid};
+use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::player::{Player, Setup};
-use netsplit_sim::{Causality, DeliveryStatus, Input, NodeId, Settings, SortedSet, When};
+use netsplit_engine::scenario::preset;
+use netsplit_sim::{Causality, Input, MS, NodeId, Settings, SortedSet, When};
+use netsplit_test_support::runs::{lab, player_of};
 use std::rc::Rc;
-use std::sync::LazyLock;
-
-const SCALE: f64 = 40.0 / 15_000.0;
-static AXIS: LazyLock<TimeAxis> = LazyLock::new(TimeAxis::default);
 
 /// Returns a two-second run in which the first node is killed after one second.
 fn run() -> Player {
@@ -28,72 +21,74 @@ fn run() -> Player {
     player
 }
 
-fn lanes(player: &Player) -> Lanes {
-    Lanes::new(player.node_names().len(), &SortedSet::default(), 226.0)
+fn scene(id: &str, scene: &str, ms: u64) -> Player {
+    let mut scenario = preset::from_scene(lab(id), scene).unwrap();
+    scenario.shown = When::after_all_events_at(ms * MS);
+    player_of(&scenario)
 }
 
-fn plan<'a>(
-    player: &'a Player,
-    lanes: &'a Lanes,
-    highlighter: &'a Highlighter,
-    detail: Detail,
-) -> ChunkContext<'a> {
-    let trace = player.trace();
-    let edge = player.timeline.recording_end();
-    let names = player.node_names();
-    ChunkContext {
-        trace,
-        axis: &AXIS,
-        edge,
-        scale: SCALE,
-        lanes,
-        highlighter,
-        query: "",
-        offstage: &[],
-        names,
-        detail,
-        face: None,
-    }
+fn story(player: &Player, light: &Highlights) -> Diagram {
+    figure::story(player, light, None, 12)
 }
 
-fn pieces(plan: &ChunkContext) -> Vec<Scene> {
-    let last = (2_000_000.0 * SCALE / 400.0) as i64;
-    (0..=last).map(|chunk| plan.scene(chunk)).collect()
+fn words(diagram: &Diagram) -> Vec<String> {
+    diagram.rows.iter().map(|row| row.words(&diagram.lanes)).collect()
 }
 
 #[test]
-fn exactly_the_recorded_events_have_dots() {
-    let mut player = run();
-    player.seek_time(700_000);
-    let lanes = lanes(&player);
-    let edge = player.timeline.recording_end();
-    assert!(player.timeline.is_rewound() && player.trace().events.len() as u64 >= edge.events);
-    let all = pieces(&plan(&player, &lanes, &Highlighter::Off, Detail::Full));
-    let numbers: Vec<u64> = all.iter().flat_map(|scene| scene.dots.iter().map(|dot| dot.n)).collect();
-    assert_eq!(numbers, (1..=edge.events).collect::<Vec<_>>());
-    assert!(all.iter().flat_map(|scene| &scene.dots).any(|dot| dot.size == Size::Milestone));
-    let inside = |x: f64| (-0.5..400.5).contains(&x);
-    assert!(all.iter().flat_map(|scene| &scene.dots).all(|dot| inside(dot.x)));
+fn two_phase_commit_has_the_textbooks_messages_in_level_rows() {
+    let diagram = story(&scene("two-phase-commit", "transfer", 135), &Highlights::default());
+    let arrows =
+        diagram.rows.iter().filter_map(|row| if let Row::Arrows(it) = row { Some(it) } else { None });
+    let rows: Vec<_> = arrows.map(|it| (it[0].label.as_str(), it.len(), it[0].is_reply)).take(3).collect();
+    assert_eq!(rows, [("VOTE-REQ T1", 2, false), ("YES T1", 2, true), ("COMMIT T1", 2, false)]);
+    assert!(!diagram.rows.iter().any(|row| matches!(row, Row::Arrivals(_))));
 }
 
 #[test]
-fn merged_detail_keeps_every_event_and_density_draws_columns() {
-    let player = run();
-    let lanes = lanes(&player);
-    let count = |detail| {
-        let all = pieces(&plan(&player, &lanes, &Highlighter::Off, detail));
-        let specks =
-            all.iter().flat_map(|scene| scene.specks.iter()).map(|(_, points)| points.len()).sum::<usize>();
-        specks + all.iter().map(|scene| scene.dots.len()).sum::<usize>()
-    };
-    assert_eq!(count(Detail::Merged), count(Detail::Full));
-    let dense = pieces(&plan(&player, &lanes, &Highlighter::Off, Detail::Density));
-    assert!(dense.iter().all(|scene| scene.lines.is_empty() && scene.dots.len() <= 60));
-    assert!(dense.iter().any(|scene| !scene.columns.is_empty()));
-    assert_eq!(
-        [10, 1_000, 100_000].map(|events| detail(events, 5_000.0)),
-        [Detail::Full, Detail::Merged, Detail::Density]
+fn a_message_that_was_held_up_slants_past_those_that_overtook_it() {
+    let all = words(&story(&scene("caches", "stale-set-bug", 150), &Highlights::default()));
+    let row = |part: &str| all.iter().position(|it| it.contains(part)).unwrap_or_else(|| panic!("{all:#?}"));
+    assert!(row("sends set €10") < row("sends delete price"), "{all:#?}");
+    assert!(row("sends delete price") < row("set €10 from W1 reaches Cache"), "{all:#?}");
+}
+
+#[test]
+fn a_crash_is_noted_and_heartbeats_are_folded() {
+    let diagram = story(&run(), &Highlights::default());
+    let all = words(&diagram);
+    assert!(all.contains(&"1000 ms: n1: crashes".to_owned()), "{all:#?}");
+    assert!(
+        all.iter().any(|it| it.contains("routine messages (AppendEntries)")) && all.len() < 80,
+        "{all:#?}"
     );
+}
+
+#[test]
+fn a_partition_tears_the_lanes_and_loses_messages() {
+    let diagram = story(&scene("primary-backup", "lost-bug", 265), &Highlights::default());
+    let tears =
+        diagram.rows.iter().find_map(|row| if let Row::Band(it) = row { it.tears.clone() } else { None });
+    assert_eq!(tears, Some(vec![1]), "{:#?}", words(&diagram));
+    let is_lost =
+        |row: &Row| matches!(row, Row::Arrows(it) if it.iter().all(|it| matches!(it.end, End::Lost(_))));
+    assert!(diagram.rows.iter().any(is_lost));
+}
+
+#[test]
+fn a_hidden_node_has_no_lane_and_no_mention() {
+    let light = Highlights { hidden: vec![NodeId(2)], ..Highlights::default() };
+    let text = mermaid::write(&scene("two-phase-commit", "transfer", 135), &light, None);
+    assert!(text.contains("as Bank A") && !text.contains("Bank B"), "{text}");
+}
+
+#[test]
+fn a_rewound_run_shows_nothing_of_its_future() {
+    let mut player = run();
+    player.seek_time(700 * MS);
+    let mut fresh = Player::new(Setup::new(labs::all()[0], Settings::new(), 42)).unwrap();
+    fresh.seek_time(700 * MS);
+    assert_eq!(story(&player, &Highlights::default()), story(&fresh, &Highlights::default()));
 }
 
 #[test]
@@ -117,86 +112,6 @@ fn causal_highlighting_agrees_with_the_vector_clocks() {
     let highlighter = Highlighter::new(&Focus::These(those), trace, n);
     let lit = (1..=n).filter(|m| highlighter.event(*m, trace.event(*m).unwrap()) == Emphasis::Past);
     assert_eq!(lit.collect::<Vec<_>>(), [3, n]);
-}
-
-#[test]
-fn lost_messages_end_short_of_their_lane() {
-    let player = run();
-    let lanes = lanes(&player);
-    let lost =
-        player.trace().messages.iter().filter(|message| matches!(message.fate, DeliveryStatus::Lost(_)));
-    let mut any = false;
-    for message in lost {
-        let [t0, _, t1, y] =
-            message_endpoints(player.trace(), &AXIS, &lanes, message).expect("all lanes are shown");
-        assert!(t1 >= t0 && Some(y) != lanes.y(message.name.to), "{message:?}");
-        let others = (0..player.node_names().len()).filter(|node| *node != message.name.from.index());
-        assert!(
-            others.filter_map(|node| lanes.y(node.into())).all(|lane| (lane - y).abs() > 0.1 * lanes.gap)
-        );
-        any = true;
-    }
-    assert!(any, "what is sent to a killed node is lost");
-}
-
-#[test]
-fn hit_testing_finds_the_event_under_the_pointer() {
-    let player = run();
-    let lanes = lanes(&player);
-    let window = Window::new(View::Follow, player.timeline.playhead.time_us(), SCALE, 900.0, false);
-    let span = (window.left as u64, window.time(900.0) as u64);
-    let (first, end) = events_between(player.trace(), &AXIS, player.timeline.recording_end(), span.0, span.1);
-    assert!(end > first + 3);
-    for n in first..end {
-        let event = player.trace().event(n).unwrap();
-        let place = Point::new(window.x(event.at as f64), lanes.y(event.node).unwrap());
-        let found = pick(player.trace(), &AXIS, player.timeline.recording_end(), window, &lanes, place, 12.0);
-        let Some(Pick::Event(found)) = found else { panic!("nothing at event {n}") };
-        let found = player.trace().event(found).unwrap();
-        assert_eq!((found.at, found.node), (event.at, event.node));
-    }
-    let none = pick(
-        player.trace(),
-        &AXIS,
-        player.timeline.recording_end(),
-        window,
-        &lanes,
-        Point::new(890.0, 100.0),
-        12.0,
-    );
-    assert_eq!(none, None, "nothing is there beyond the playhead");
-}
-
-#[test]
-fn a_crash_tints_its_lane_and_is_marked() {
-    let player = run();
-    let lanes = lanes(&player);
-    let y = lanes.y(NodeId(0)).unwrap();
-    let (from, until) = chunk_span(0, SCALE);
-    let span = (from, until * 20);
-    let all = stretches(player.trace(), &AXIS, player.timeline.recording_end(), &lanes, span.0, span.1);
-    let crashed = all.iter().find(|stretch| stretch.tint == Tint::Crashed).expect("it was killed");
-    assert_eq!((crashed.from, crashed.until, crashed.y), (1_000_000, span.1, y));
-    let later =
-        stretches(player.trace(), &AXIS, player.timeline.recording_end(), &lanes, 1_500_000, 1_600_000);
-    assert!(later.iter().any(|stretch| stretch.tint == Tint::Crashed && stretch.from == 1_500_000));
-    let marks =
-        marks(player.trace(), &AXIS, player.timeline.recording_end(), &lanes, player.names(), span, SCALE);
-    assert_eq!((marks.len(), marks[0].sign, marks[0].at), (1, MarkSymbol::Crash(y), 1_000_000));
-    assert!(marks[0].shown && marks[0].words.ends_with("killed"));
-    let before = When { at: 900_000, events: 1 };
-    assert!(
-        netsplit_draw::diagram::lanes::marks(
-            player.trace(),
-            &AXIS,
-            before,
-            &lanes,
-            player.names(),
-            span,
-            SCALE
-        )
-        .is_empty()
-    );
 }
 
 #[test]

@@ -1,7 +1,10 @@
 //! Tests runs that are played by hand: their diagram and timeline, rounds, and chosen timeouts.
 
 use netsplit_catalogue::{labs, link, resolve};
-use netsplit_draw::export::{self, FigureContent, FigureOptions};
+use netsplit_draw::diagram::causal::Highlighter;
+use netsplit_draw::diagram::figure;
+use netsplit_draw::diagram::layout::Layout;
+use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::requests::{command_input, fresh_arguments};
 use netsplit_engine::controls::rounds::Round;
 use netsplit_engine::controls::{Msg, Playback, next_by_hand, primary_protocol_command};
@@ -35,25 +38,15 @@ fn act(playback: &mut Playback, input: Input) -> String {
 }
 
 #[test]
-fn each_step_has_its_own_column_in_an_exported_diagram() {
+fn each_step_has_its_own_place_in_the_diagram() {
     for (text, before) in LINKS {
         let player = open_link(text);
-        let how = FigureOptions {
-            what: FigureContent::Diagram,
-            size: (960.0, 360.0),
-            scale: 1.0,
-            dark: false,
-            big: false,
-            is_outline: false,
-            span: None,
-        };
-        let svg = export::svg(&player, &how).unwrap().svg;
-        let axis = TimeAxis::of(&player.timeline);
-        let end = player.current_instant();
-        let positions: Vec<_> = (before..=end.events).map(|n| axis.event(end.at, n)).collect();
-        assert!(positions.len() > 20 && positions.windows(2).all(|pair| pair[1] - pair[0] == axis.column));
-        let dots = svg.split("<circle cx=").skip(1).map(|rest| rest.split(' ').next());
-        assert!(dots.collect::<std::collections::BTreeSet<_>>().len() >= positions.len());
+        let diagram = figure::story(&player, &Highlights::default(), None, 12);
+        let layout = Layout::new(&diagram, (960.0, 0.0), player.trace(), &Highlighter::Off);
+        let steps = layout.events.iter().filter(|(n, _)| *n > before);
+        let places: Vec<_> = steps.map(|(_, at)| (at.x.to_bits(), at.y.to_bits())).collect();
+        assert!(places.len() > 15, "{}", places.len());
+        assert_eq!(places.iter().collect::<std::collections::BTreeSet<_>>().len(), places.len());
     }
 }
 

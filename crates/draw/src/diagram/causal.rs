@@ -40,6 +40,16 @@ impl Emphasis {
         }
     }
 
+    pub fn class(self) -> Option<&'static str> {
+        match self {
+            Emphasis::Plain => None,
+            Emphasis::Past => Some("past"),
+            Emphasis::Here => Some("here"),
+            Emphasis::Future => Some("future"),
+            Emphasis::Dim => Some("dim"),
+        }
+    }
+
     /// Returns the emphasis of a message. It is highlighted only if its send and receive events are both in
     /// the causal past, or both in the causal future.
     pub fn between(sent: Self, received: Self) -> Self {

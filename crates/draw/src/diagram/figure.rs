@@ -1,140 +1,166 @@
-//! Renders a static figure of the diagram up to the instant shown, without interactive controls.
+//! The diagram as a figure, without controls.
 
-use super::backdrop::{self, Area};
-use super::causal::{Focus, Highlighter};
-use super::layers::{self, Layers};
-use super::piece::{chunk_markup, newest};
-use super::scale::{CHUNK, Lanes, TOP, View, Window, clamp_scale, first_scale, gutter};
-use super::scene::{ChunkContext, detail, events_between, flight_max, room};
+use super::causal::Highlighter;
+use super::layout::{HEADS_HEIGHT, Layout, heads, lanes_max};
+use super::rows::{Band, Row, time};
+use super::{Diagram, NoteCache, Request};
+use crate::class::class;
 use crate::markup::{Element, Markup};
-use crate::numbers::{milliseconds, px};
+use crate::numbers::{number, translate};
+use crate::stage::content::look::Highlights;
+use crate::stage::primitives::geometry::Rect;
+use crate::stage::primitives::shape::Shapes;
 use netsplit_engine::player::Player;
-use netsplit_engine::player::queries::TimeAxis;
-use netsplit_sim::{LogicalClockDisplay, Micros, NodeId, SortedSet, When};
-use netsplit_text::tn;
-use std::rc::Rc;
+use netsplit_sim::{Micros, When};
+use netsplit_text::t;
 
-/// The playhead's position as a fraction of the width, when no span is requested. The playhead is near the
-/// right edge, because future events aren't drawn.
-const PLAYHEAD: f64 = 0.94;
-/// The margin at each end of a span, in px. It leaves room for labels.
-const MARGIN: f64 = 24.0;
-/// Steps by hand are squeezed to no less than this share of their usual width.
-const SQUEEZE_MIN: f64 = 0.25;
-/// The minimum height of a lane, in px.
-const LANE: f64 = 26.0;
-/// The total margin above and below the lanes, in px.
-const FRAME: f64 = TOP + super::scale::BOTTOM;
+/// The most events that a figure looks at, and the most of them that aren't routine.
+const EVENTS_MAX: u64 = 10_000;
+const NOTABLE_MAX: usize = 400;
+/// The least height that a row with words can have, in px.
+const ROW_MIN: f64 = 20.0;
+/// The factor at which the smallest text is 20 px high, as a projector needs it, and the width that has room for that.
+const PROJECTOR_ZOOM: f64 = 20.0 / 12.0;
+const ZOOMED_WIDTH_MIN: f64 = 380.0;
 
-/// Returns a suitable diagram height for `nodes` lanes, in px.
-pub fn height(nodes: usize) -> f64 {
-    (nodes as f64 * LANE + FRAME).clamp(160.0, 360.0)
+/// Returns the factor by which a diagram of this width is enlarged.
+pub fn zoom(is_big: bool, width: f64) -> f64 {
+    if is_big { (width / ZOOMED_WIDTH_MIN).clamp(1.0, PROJECTOR_ZOOM) } else { 1.0 }
 }
 
-const DESCRIBED_LINES_MAX: usize = 12;
-
-/// Describes the diagram in text: its nodes, time and event count, followed by the latest lines of the story.
-pub fn about(player: &Player) -> String {
-    let when = player.current_instant();
-    let trace = player.trace();
-    let end = trace.story_index_after(when);
-    let lines = trace.story_lines(end.saturating_sub(DESCRIBED_LINES_MAX)..end);
-    let lines = lines.map(|(_, record)| {
-        format!(" {}: {}.", milliseconds(record.when.at), record.line.plain_text(player.node_titles()))
-    });
-    let summary = tn!(
-        when.events,
-        "Space-time diagram of {nodes} up to {time}, with {n} event.",
-        "Space-time diagram of {nodes} up to {time}, with {n} events.",
-        nodes = player.node_titles().join(", "),
-        time = milliseconds(when.at),
-    );
-    summary + &lines.collect::<String>()
-}
-
-/// Draws the diagram and also returns its actual height, which exceeds `height` if the lanes need more room.
-/// Pattern ids start with `id`.
-pub fn drawing(
+/// Returns the diagram of a run up to its playhead, or of the part of that within `span`, in µs.
+pub fn story(
     player: &Player,
-    (width, height): (f64, f64),
+    light: &Highlights,
     span: Option<(Micros, Micros)>,
-    id: &str,
-) -> (Markup, f64) {
-    let nodes = player.node_names().len();
-    let lanes = Rc::new(Lanes::new(nodes, &SortedSet::default(), height));
-    let gutter = gutter(player.node_titles(), &player.names().labels());
-    let axis = Rc::new(TimeAxis::of(&player.timeline));
-    let window = window(player, &axis, (width - gutter).max(50.0), span);
-    let (first, last) = window.chunks(flight_max(player.world().network_config(), &axis));
-    let now = window.x(axis.playhead(&player.timeline));
-    let area = Area { scale: window.scale, axis, lanes: lanes.clone(), first, last, id: id.into() };
+    lanes_max: usize,
+) -> Diagram {
+    Sheet { player, light, span, notes: &mut NoteCache::default() }.diagram(lanes_max, NOTABLE_MAX)
+}
 
-    let lane = |(row, (node, y)): (usize, (NodeId, f64))| {
-        let (name, label) = lanes.words(&player.node_titles()[node.index()], player.names().label(node));
-        let lane = Element::new("g").child(layers::lane_line(y, gutter, width));
-        if row % lanes.named_every() == 0 {
-            lane.child(layers::lane_name(y, name)).child(layers::lane_label(y, label))
-        } else {
-            lane
+/// What a figure is drawn from.
+pub struct Sheet<'a> {
+    pub player: &'a Player,
+    pub light: &'a Highlights,
+    pub span: Option<(Micros, Micros)>,
+    pub notes: &'a mut NoteCache,
+}
+
+pub struct Figure {
+    pub drawing: Markup,
+    pub height: f64,
+    /// The diagram in words.
+    pub about: String,
+}
+
+impl Sheet<'_> {
+    fn diagram(&mut self, lanes_max: usize, notable_max: usize) -> Diagram {
+        let (from, until) = self.span.unwrap_or((0, Micros::MAX));
+        let edge = self.player.current_instant().min(When::after_all_events_at(until));
+        let focus = self.light.spot;
+        let request = Request {
+            light: self.light,
+            from,
+            edge,
+            events_max: EVENTS_MAX,
+            notable_max,
+            lanes_max,
+            focus,
+            unfolded: &[],
+        };
+        let diagram = Diagram::new(self.player, &request, self.notes);
+        // Nobody can unfold a figure, so if all its traffic is routine, that is its subject.
+        if self.span.is_none() && edge.events > EVENTS_MAX
+            || diagram.rows.iter().any(|row| matches!(row, Row::Arrows(_)))
+        {
+            return diagram;
         }
-    };
-    let layers = Layers {
-        lanes: lanes.iter().enumerate().map(lane).collect(),
-        shift: window.offset(first),
-        ticks: backdrop::ticks(&area),
-        clips_ticks: true,
-        run: Markup::from_iter([
-            backdrop::tints(player, player.current_instant(), &area),
-            pieces(player, &area),
-        ]),
-        edge: Some(now),
-        marks: backdrop::marks(player, player.current_instant(), &area),
-        cursors: Markup::from_iter([
-            newest(player, &area.axis, window, &lanes),
-            backdrop::playhead(now, window, &lanes),
-        ]),
-        captions: Markup::default(),
-    };
-    (layers.markup(id, gutter, window, &lanes), lanes.height())
+        let everything = 0..u64::MAX;
+        Diagram::new(
+            self.player,
+            &Request { unfolded: std::slice::from_ref(&everything), ..request },
+            self.notes,
+        )
+    }
+
+    /// Draws as much of the latest part as fits into `size`, enlarged by `zoom`. A figure that `is_growing` is one
+    /// of a series, so it takes all of that height and marks its present row.
+    pub fn draw(mut self, size: (f64, f64), zoom: f64, is_growing: bool) -> Figure {
+        let width = size.0 / zoom;
+        let room = size.1 / zoom - HEADS_HEIGHT;
+        let lanes_max = lanes_max(width);
+        // A row can hold an event of every lane.
+        let notable_max =
+            ((room / ROW_MIN) as usize * lanes_max.min(self.player.node_names().len())).min(NOTABLE_MAX);
+        let mut diagram = self.diagram(lanes_max, notable_max);
+        let least = if is_growing { room } else { 0.0 };
+        let lay_out =
+            |diagram: &Diagram| Layout::new(diagram, (width, least), self.player.trace(), &Highlighter::Off);
+        let mut layout = lay_out(&diagram);
+        while layout.height > room && diagram.rows.len() > 2 {
+            let excess = layout.rows.partition_point(|row| row.top < layout.height - room + ROW_MIN);
+            diagram.leave_out(excess.clamp(2, diagram.rows.len() - 1));
+            layout = lay_out(&diagram);
+        }
+        let present = diagram.present_row(self.player.current_instant()).filter(|_| is_growing);
+        let drawing = Element::new("g")
+            .key("diagram".to_owned())
+            .attribute("transform", format!("scale({})", number(zoom, 3)))
+            .class("diagram")
+            .child(body(&layout, present).attribute("transform", translate(0.0, HEADS_HEIGHT)))
+            .children(heads(&diagram.lanes, layout.columns).iter().map(Shapes::element));
+        let height = if is_growing { size.1 } else { libm::ceil((HEADS_HEIGHT + layout.height) * zoom) };
+        Figure { drawing: drawing.into(), height, about: about(&diagram) }
+    }
 }
 
-/// Returns the window to draw: the requested span, or else the period leading up to the playhead.
-fn window(player: &Player, axis: &TimeAxis, width: f64, span: Option<(Micros, Micros)>) -> Window {
-    let Some((from, until)) = span else {
-        let usual = first_scale(player.world().network_config());
-        let now = axis.playhead(&player.timeline);
-        // A run by hand is shown from its first step, if at all possible.
-        let steps = now - axis.time(player.current_instant().at) as f64;
-        let scale = ((PLAYHEAD * width - MARGIN) / steps.max(1.0)).clamp(SQUEEZE_MIN * usual, usual);
-        return Window::new(View::Panned(now - PLAYHEAD * width / scale), now, scale, width, false);
-    };
-    let from = axis.time(from);
-    let until = axis.instant(When::after_all_events_at(until));
-    let scale = clamp_scale((width - 2.0 * MARGIN) / until.saturating_sub(from).max(1) as f64);
-    Window { left: from as f64 - MARGIN / scale, scale, width }
+impl Diagram {
+    /// Replaces the first `count` rows with a band that says so.
+    pub(super) fn leave_out(&mut self, count: usize) {
+        let mut messages = 0;
+        let mut tears = None;
+        for row in self.rows.drain(..count) {
+            match row {
+                Row::Arrows(arrows) => messages += arrows.len() as u64,
+                Row::Band(band) => {
+                    messages += band.messages;
+                    tears = band.tears.or(tears);
+                }
+                Row::Arrivals(_) | Row::Notes(_) => {}
+            }
+        }
+        let begins =
+            self.rows.iter().filter_map(Row::instants).map(|(first, _)| first).min().unwrap_or_default();
+        let text = t!("What came before {time} is left out", time = time(begins.at));
+        self.rows.insert(0, Row::Band(Band { messages, tears, ..Band::new(Some(When::default()), text) }));
+    }
 }
 
-fn pieces(player: &Player, area: &Area) -> Markup {
-    let trace = player.trace();
-    let edge = player.current_instant();
-    let (from, until) = area.span();
-    let (first, end) = events_between(trace, &area.axis, edge, from, until);
-    let context = ChunkContext {
-        trace,
-        axis: &area.axis,
-        edge,
-        scale: area.scale,
-        lanes: &area.lanes,
-        highlighter: &Highlighter::new(&Focus::All, trace, end),
-        query: "",
-        offstage: &[],
-        names: player.node_titles(),
-        detail: detail(end - first, room(trace, &area.axis, first, end) * area.scale),
-        face: player.world().clock_display().filter(|face| *face != LogicalClockDisplay::Hidden),
-    };
-    let draw = |chunk: i64| {
-        let shift = format!("translate({} 0)", px((chunk - area.first) as f64 * CHUNK));
-        Element::new("g").attribute("transform", shift).child(chunk_markup(&context.scene(chunk)))
-    };
-    (area.first..=area.last).map(draw).collect()
+fn body(layout: &Layout, present: Option<usize>) -> Element {
+    let rows = layout.rows.iter().enumerate().map(|(nth, row)| {
+        Element::new("g")
+            .key(row.key.clone())
+            .attribute("transform", translate(0.0, row.top))
+            .class(class!((present == Some(nth)).then_some("present")))
+            .child(row.shapes.element())
+    });
+    Element::new("g")
+        .child(present_mark(layout, present).element())
+        .child(layout.lines.element())
+        .children(rows)
+}
+
+/// Returns the stripe behind the present row.
+pub fn present_mark(layout: &Layout, present: Option<usize>) -> Shapes {
+    let mut shapes = Shapes::default();
+    if let Some(row) = present.map(|nth| &layout.rows[nth]) {
+        shapes.rect(Rect::new(1.0, row.top, layout.columns.width - 2.0, row.height), 5.0, ("now", ""));
+    }
+    shapes
+}
+
+fn about(diagram: &Diagram) -> String {
+    let nodes: Vec<&str> = diagram.lanes.iter().map(|lane| lane.title.as_str()).collect();
+    let rows = diagram.rows.iter().map(|row| format!(" {}.", row.words(&diagram.lanes)));
+    t!("Space-time diagram of {nodes}.", nodes = nodes.join(", ")) + &rows.collect::<String>()
 }

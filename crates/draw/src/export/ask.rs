@@ -1,13 +1,11 @@
 //! Parses the export form's text fields into figure options.
 
-use super::{FigureContent, FigureOptions, SCALE_MAX, SCALE_MIN};
+use super::{DIAGRAM_HEIGHT_MAX, FigureContent, FigureOptions, SCALE_MAX, SCALE_MIN};
 use netsplit_sim::{Micros, parse_fixed_point};
 use netsplit_text::{marked, t, unmarked};
 
 /// The size of a figure's stage, in px. This is also the default size for `netsplit render`.
 pub const SIZE: (f64, f64) = (960.0, 640.0);
-/// The height of a diagram exported without the stage, in px.
-const DIAGRAM: f64 = 320.0;
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct FigureForm {
@@ -16,8 +14,7 @@ pub struct FigureForm {
     pub png: bool,
     pub scale: String,
     pub dark: bool,
-    /// The diagram's start time in ms. If both times are empty, the diagram shows the period leading up to
-    /// the playhead.
+    /// The diagram's start time in ms. If both times are empty, the diagram shows the run up to the playhead.
     pub from: String,
     /// The diagram's end time in ms.
     pub until: String,
@@ -44,7 +41,7 @@ impl FigureForm {
                 most = SCALE_MAX
             )
         })?;
-        let size = if self.what == FigureContent::Diagram { (SIZE.0, DIAGRAM) } else { SIZE };
+        let size = if self.what == FigureContent::Diagram { (SIZE.0, DIAGRAM_HEIGHT_MAX) } else { SIZE };
         Ok(FigureOptions {
             what: self.what,
             size,
@@ -57,7 +54,10 @@ impl FigureForm {
     }
 
     /// Parses the time span that the diagram shows, in µs.
-    fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
+    ///
+    /// # Errors
+    /// Says which time is invalid.
+    pub fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
         let from = self.from.trim();
         let until = self.until.trim();
         if self.what == FigureContent::Stage || (from.is_empty() && until.is_empty()) {

@@ -29,7 +29,7 @@ pub fn comparison([left, right]: [&Player; 2], how: &FigureOptions, light: &High
     for ((player, narration), place) in
         [left, right].into_iter().zip(&narrations).zip([translate(0.0, 0.0), second])
     {
-        let frame = Screen::new(&half, bands).draw(&player.moment(), light, narration);
+        let frame = Screen::new(&half, bands).draw(player, light, narration);
         body += &format!("<g transform=\"{place}\">\n{}</g>\n", write::xml(&frame.0));
     }
     let title = narrations.each_ref().map(Narration::caption_text).join(" | ");

@@ -25,15 +25,16 @@ pub use style::{DIAGRAM, STAGE, TOKENS};
 pub use theme::{follow_colour_scheme, in_colour_scheme};
 pub use write::escaped;
 
-use super::diagram::figure as diagram;
+use super::diagram::NoteCache;
+use super::diagram::figure::{Figure, Sheet, zoom};
 use super::markup::Markup;
 use super::numbers::{fixed, px};
 use super::stage::content::look::Highlights;
 use super::stage::static_figure as stage;
 use inline::with_inliner;
 use netsplit_engine::player::Player;
-use netsplit_sim::{FormattedMs, Micros, SWARM_THRESHOLD};
-use netsplit_text::{t, tn, tr};
+use netsplit_sim::{FormattedMs, Micros};
+use netsplit_text::{t, tr};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum FigureContent {
@@ -43,6 +44,20 @@ pub enum FigureContent {
     Both,
 }
 
+impl FigureContent {
+    /// Reads a word of a `show` list.
+    pub fn named(word: &str) -> Option<Self> {
+        match word {
+            "stage" => Some(FigureContent::Stage),
+            "diagram" => Some(FigureContent::Diagram),
+            "both" => Some(FigureContent::Both),
+            _ => None,
+        }
+    }
+}
+
+/// The height at which a diagram leaves out its earlier rows, unless it is given another, in px.
+pub const DIAGRAM_HEIGHT_MAX: f64 = 3_000.0;
 /// The minimum and maximum scale of a figure.
 pub const SCALE_MIN: f64 = 0.5;
 pub const SCALE_MAX: f64 = 8.0;
@@ -50,36 +65,21 @@ pub const SCALE_MAX: f64 = 8.0;
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct FigureOptions {
     pub what: FigureContent,
-    /// The stage's width and height, in px. The diagram has the same width.
+    /// The stage's width and height, in px. A diagram on its own is at most this high.
     pub size: (f64, f64),
     /// The factor by which `size` is scaled in the output.
     pub scale: f64,
     pub dark: bool,
-    /// Whether to use larger text and strokes on the stage, for slides.
+    /// Whether to use larger text and strokes, for slides.
     pub big: bool,
     /// Whether the stage draws nodes as plain discs instead of cards.
     pub is_outline: bool,
-    /// The time span that the diagram shows, in µs. With `None`, it shows the period leading up to the
-    /// playhead.
+    /// The time span that the diagram shows, in µs. With `None`, it shows the run up to the playhead.
     pub span: Option<(Micros, Micros)>,
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, thiserror::Error)]
 pub enum FigureError {
-    /// The run has too many nodes to give each one a lane.
-    #[error(
-        "{}",
-        tn!(
-            *.0 as u64,
-            "a space-time diagram has room for {most} nodes, but this run has {lanes} node. Export the \
-             picture instead",
-            "a space-time diagram has room for {most} nodes, but this run has {lanes} nodes. Export the \
-             picture instead",
-            lanes = .0,
-            most = SWARM_THRESHOLD
-        )
-    )]
-    Lanes(usize),
     /// The requested time span is empty.
     #[error("{}", t!("the diagram must end after it starts. Enter a later end"))]
     Span,
@@ -117,17 +117,33 @@ pub struct Part {
 /// Renders a figure of the instant that the player shows.
 ///
 /// # Errors
-/// Fails if the diagram's span is empty or the run has too many nodes for a diagram.
+/// Fails if the diagram's span is empty.
 pub fn svg(player: &Player, how: &FigureOptions) -> Result<SvgFile, FigureError> {
-    svg_with(player, how, Highlights::default())
+    svg_with(player, how, &Highlights::default())
 }
 
 /// Like [`svg`], with the picture that an example asks for.
 ///
 /// # Errors
 /// Fails if [`svg`] would.
-pub fn svg_with(player: &Player, how: &FigureOptions, light: Highlights) -> Result<SvgFile, FigureError> {
-    Ok(assembled(&parts(player, how, light)?, how, &title(player), about(player, how).trim()))
+pub fn svg_with(player: &Player, how: &FigureOptions, light: &Highlights) -> Result<SvgFile, FigureError> {
+    let mut parts = Vec::new();
+    let mut about = Vec::new();
+    if how.what != FigureContent::Diagram {
+        parts.push(stage_part(player, how, light));
+        about.push(stage::about(&player.moment(), light));
+    }
+    if how.what != FigureContent::Stage {
+        if how.span.is_some_and(|(from, until)| from >= until) {
+            return Err(FigureError::Span);
+        }
+        let height = if how.what == FigureContent::Both { DIAGRAM_HEIGHT_MAX } else { how.size.1 };
+        let (part, words) =
+            diagram_part(player, &FigureOptions { size: (how.size.0, height), ..*how }, light, false);
+        parts.push(part);
+        about.push(words);
+    }
+    Ok(assembled(&parts, how, &title(player), &about.join(" ")))
 }
 
 /// Stacks the parts vertically into one SVG with a title and a description.
@@ -163,39 +179,28 @@ fn stage_class(is_big: bool) -> &'static str {
     if is_big { "stage-view drawing big" } else { "stage-view drawing" }
 }
 
-fn parts(player: &Player, how: &FigureOptions, light: Highlights) -> Result<Vec<Part>, FigureError> {
-    let mut parts = Vec::new();
-    if how.what != FigureContent::Diagram {
-        let class = stage_class(how.big);
-        let light = Highlights { is_outline: how.is_outline || light.is_outline, ..light };
-        let drawing = stage::drawing(&player.moment(), how.size, stage::INSETS, how.big, &light);
-        parts.push(Part { class, sheets: &style::STAGE, ground: "--paper", drawing, height: how.size.1 });
+fn stage_part(player: &Player, how: &FigureOptions, light: &Highlights) -> Part {
+    let light = Highlights { is_outline: how.is_outline || light.is_outline, ..light.clone() };
+    let drawing = stage::drawing(&player.moment(), how.size, stage::INSETS, how.big, &light);
+    Part {
+        class: stage_class(how.big),
+        sheets: &style::STAGE,
+        ground: "--paper",
+        drawing,
+        height: how.size.1,
     }
-    if how.what != FigureContent::Stage {
-        let nodes = player.node_names().len();
-        if nodes > SWARM_THRESHOLD {
-            return Err(FigureError::Lanes(nodes));
-        }
-        if how.span.is_some_and(|(from, until)| from >= until) {
-            return Err(FigureError::Span);
-        }
-        let wanted = if how.what == FigureContent::Both { diagram::height(nodes) } else { how.size.1 };
-        let (drawing, height) = diagram::drawing(player, (how.size.0, wanted), how.span, "st");
-        parts.push(Part { class: "st st-svg", sheets: &style::DIAGRAM, ground: "--panel", drawing, height });
-    }
-    Ok(parts)
 }
 
-/// Returns the figure's text description.
-fn about(player: &Player, how: &FigureOptions) -> String {
-    let mut about = String::new();
-    if how.what != FigureContent::Diagram {
-        about += &stage::about(&player.moment(), &Highlights::default());
-    }
-    if how.what != FigureContent::Stage {
-        about += &format!(" {}", diagram::about(player));
-    }
-    about
+/// Returns the diagram and its description. See [`Sheet::draw`] for `is_growing`.
+fn diagram_part(
+    player: &Player,
+    how: &FigureOptions,
+    light: &Highlights,
+    is_growing: bool,
+) -> (Part, String) {
+    let sheet = Sheet { player, light, span: how.span, notes: &mut NoteCache::default() };
+    let Figure { drawing, height, about } = sheet.draw(how.size, zoom(how.big, how.size.0), is_growing);
+    (Part { class: stage_class(false), sheets: &style::DIAGRAM, ground: "--paper", drawing, height }, about)
 }
 
 fn title(player: &Player) -> String {

@@ -1,7 +1,7 @@
 //! A slide. As in presenter mode, a few words stand above the figure, and more stand on its left.
 
 use super::paragraph::{self, Line, Span};
-use super::{FigureContent, FigureOptions, Part, SvgFile, about, document, parts, style, written};
+use super::{FigureOptions, Part, SvgFile, diagram_part, document, stage, stage_part, style, written};
 use crate::numbers::{fixed, px};
 use crate::stage::content::look::Highlights;
 use crate::stage::primitives::geometry::Point;
@@ -19,8 +19,6 @@ const FILL: f64 = 0.92;
 /// How much the words are enlarged on a slide of 720 px: by the first of these factors at which they fit.
 const ZOOMS: [f64; 5] = [2.0, 1.7, 1.4, 1.1, 0.8];
 const ZOOMS_HEIGHT: f64 = 720.0;
-/// The diagram has no larger type of its own.
-const DIAGRAM_ZOOM: f64 = 1.5;
 /// The gap after a paragraph, before the words are enlarged, in px.
 const GAP: f64 = 8.0;
 
@@ -42,7 +40,7 @@ pub struct SlideFigure {
     is_below_words: bool,
 }
 
-/// Draws the stage or the diagram at the player's instant. A run with too many nodes for a diagram gets the stage.
+/// Draws the stage or the diagram at the player's instant.
 pub fn figure(
     player: &Player,
     light: &Highlights,
@@ -53,18 +51,15 @@ pub fn figure(
     let (width, height) = how.size;
     let left = if is_below_words { 0.0 } else { width * WORDS_SHARE };
     let top = if is_below_words { height * CAPTION_SHARE } else { 0.0 };
-    let height = height - top;
-    let draw = |what, zoom: f64| {
-        let how = FigureOptions { what, size: ((width - left) / zoom, height / zoom), span: None, ..*how };
-        let part = parts(player, &how, light.clone()).ok()?.pop()?;
-        let body = written(&part, how.dark, how.size.0, 0.0);
-        let zoom = fixed(zoom.min(height / part.height), 3);
-        let svg =
-            format!("<g transform=\"translate({} {}) scale({zoom})\">\n{body}</g>\n", px(left), px(top));
-        Some(SlideFigure { svg, about: about(player, &how), is_below_words })
+    let how = FigureOptions { size: (width - left, height - top), span: None, ..*how };
+    let (part, about) = if is_diagram {
+        diagram_part(player, &how, light, true)
+    } else {
+        (stage_part(player, &how, light), stage::about(&player.moment(), light))
     };
-    let diagram = is_diagram.then(|| draw(FigureContent::Diagram, DIAGRAM_ZOOM)).flatten();
-    diagram.or_else(|| draw(FigureContent::Stage, 1.0)).expect("every lab has a stage")
+    let body = written(&part, how.dark, how.size.0, 0.0);
+    let svg = format!("<g transform=\"translate({} {})\">\n{body}</g>\n", px(left), px(top));
+    SlideFigure { svg, about, is_below_words }
 }
 
 pub fn slide(title: &str, words: &[Paragraph], figure: &SlideFigure, how: &FigureOptions) -> SvgFile {

@@ -17,8 +17,9 @@ pub const STAGE: [&str; 5] = [
     include_str!("../../styles/figures.css"),
     include_str!("../../styles/cuts.css"),
 ];
-/// The diagram's style sheets.
-pub const DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../styles/diagram.css")];
+/// The same, with the diagram's.
+pub const DIAGRAM: [&str; 6] =
+    [TOKENS, STAGE[1], STAGE[2], STAGE[3], STAGE[4], include_str!("../../styles/diagram.css")];
 
 /// The SVG 1.1 presentation attributes that the sheets use, plus `paint-order`, which `inline` emulates.
 pub const PRESENTATION: [&str; 14] = [

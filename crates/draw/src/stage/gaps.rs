@@ -25,6 +25,12 @@ pub fn spare_words(shapes: &mut [Shape], words: &[Rect]) {
                     *data = if rest.is_empty() { rest } else { rest + last_step };
                 }
             }
+            // An arrowhead can't have a gap.
+            Shape::Path(data, (Kind::Ornament("stub-head" | "link-head"), _))
+                if polylines(data).iter().any(|outline| interrupted(outline, words).is_some()) =>
+            {
+                data.clear();
+            }
             _ => {}
         }
     }
@@ -36,6 +42,7 @@ fn is_thin(kind: Kind) -> bool {
         Kind::Link { .. }
             | Kind::Stub(_)
             | Kind::Seam
+            | Kind::Band { is_broken: true }
             | Kind::Arrow(_)
             | Kind::RingArrow(_)
             | Kind::BlockedWay

@@ -202,7 +202,7 @@ impl Iterator for Animation {
         };
         let frame = match self.latest.take() {
             Some((shown, frame)) if shown == showing && !self.screen.is_settling() => frame,
-            _ => self.screen.draw(&player.moment(), &showing.light, &showing.narration),
+            _ => self.screen.draw(player, &showing.light, &showing.narration),
         };
         self.latest = Some((showing, frame.clone()));
         Some(frame)

@@ -13,6 +13,7 @@ use crate::OpenError;
 use netsplit_catalogue::labs::find_lab;
 use netsplit_catalogue::lessons;
 use netsplit_catalogue::route::Route;
+use netsplit_draw::export::FigureContent;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_engine::controls::{Msg, Permissions, Playback};
 use netsplit_engine::player::{PictureFilter, Player, Setup, Side, SpeedMode};
@@ -50,6 +51,8 @@ pub struct Figure {
     pub shows_table: bool,
     /// Whether readers can move a server to another site, which they do above that table.
     pub allows_moving: bool,
+    /// Whether `show` asks for the stage, the diagram or both.
+    pub content: Option<FigureContent>,
     pub hidden_nodes: Vec<NodeId>,
     pub hides_labels: bool,
     /// The CSS classes that say what is hidden or forbidden, such as `without-status`.
@@ -106,7 +109,12 @@ impl Figure {
                 figure.sites.push(name.to_owned());
             }
         }
-        figure.choose_parts(setup, value("hide"), value("show"))?;
+        let mut shown = words(value("show"));
+        figure.content = shown.iter().find_map(|word| FigureContent::named(word));
+        shown.retain(|word| FigureContent::named(word).is_none());
+        // The comma keeps a name with a space in one piece.
+        let shown: String = shown.iter().flat_map(|word| [word, ","]).collect();
+        figure.choose_parts(setup, value("hide"), &shown)?;
         Ok(figure)
     }
 

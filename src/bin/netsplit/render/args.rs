@@ -2,7 +2,7 @@
 
 use crate::common::{SITE, Which, parse_time};
 use crate::extras::logs::LogOptions;
-use netsplit_draw::export::{FigureContent, FigureOptions, SCALE_MAX, SCALE_MIN, SIZE};
+use netsplit_draw::export::{DIAGRAM_HEIGHT_MAX, FigureContent, FigureOptions, SCALE_MAX, SCALE_MIN, SIZE};
 use netsplit_engine::player::Setup;
 use netsplit_lessons::figure::{Figure, words};
 use netsplit_lessons::slides::PROJECTOR;
@@ -20,8 +20,11 @@ Examples:
   # Draw a Raft cluster during a split vote
   netsplit render raft --scenario split-vote --at 207ms -o split-vote.svg
 
-  # Draw a leader crash as a space-time diagram
-  netsplit render raft --scenario leader-dies --show diagram --from 0s --until 2s -o crash.svg
+  # Draw a leader crash as a message diagram
+  netsplit render raft --scenario leader-dies --show diagram -o crash.svg
+
+  # Write a commit as a Mermaid sequence diagram, for Markdown on GitHub
+  netsplit render two-phase-commit --scenario transfer -o commit.mmd
 
   # Draw a figure for a slide, with a dark theme and large text
   netsplit render raft --at 1s --theme dark --big --width 1280 --height 720 -o slide.svg
@@ -40,9 +43,9 @@ pub struct Args {
     /// time of the first problem found or, if there are no problems, of the last event.
     #[arg(long, value_name = "TIME")]
     pub at: Option<String>,
-    /// Write the figure to this file instead of standard output. Its extension chooses the format: .svg, .png or .gif.
+    /// Write the figure to this file instead of standard output. Its extension chooses the format: .svg, .png, .gif or .mmd.
     ///
-    /// A GIF is always animated. PNG and GIF need `--features raster`, which the released programs include.
+    /// A GIF is always animated, and .mmd is the diagram in Mermaid. PNG and GIF need `--features raster`, which the released programs include.
     #[arg(short, long, value_name = "FILE")]
     pub output: Option<PathBuf>,
     /// Animate the run, with its status and with captions.
@@ -80,14 +83,13 @@ pub struct Args {
     speed: String,
     /// Simulated time at which the animation or the space-time diagram starts, such as 500ms.
     ///
-    /// A diagram needs both --from and --until. By default, it shows the period leading up to the --at time for a
-    /// lab, and the whole run for a log.
+    /// By default, a diagram shows the whole run. If that is too long, it shows the latest part.
     #[arg(long, value_name = "TIME")]
     pub from: Option<String>,
     /// Simulated time at which the animation or the space-time diagram ends, such as 2s.
     ///
     /// By default, an animation plays a scenario to its end, and any other run for about twenty seconds.
-    /// For a diagram, a lab is simulated only up to the --at time, so any later part is empty.
+    /// A diagram never goes beyond the --at time.
     #[arg(long, value_name = "TIME")]
     pub until: Option<String>,
     /// URL of a public Netsplit site. The Markdown that is printed for the figure links to the live run there.
@@ -106,11 +108,11 @@ pub struct Args {
     width: Option<u16>,
     /// Height of the figure in pixels before scaling, from 240 to 8000 [default: 640]
     ///
-    /// With `--show diagram`, the height is approximate, because it also depends on the number of nodes. With
+    /// With `--show diagram`, this is the greatest height, and the default is 3000. With
     /// `--show both`, this option sets the height of the stage alone, and the diagram is added below it.
     #[arg(long, value_name = "PIXELS", value_parser = clap::value_parser!(u16).range(SIDE))]
     height: Option<u16>,
-    /// Use larger text and thicker lines, for slides (affects only the stage view of a lab).
+    /// Use larger text and thicker lines, for slides (affects only a lab).
     #[arg(long)]
     big: bool,
     /// Level of detail for each node (affects only the stage view of a lab).
@@ -148,21 +150,24 @@ impl Args {
         Ok(FigureOptions { span: self.span()?, ..self.options_without_span(default) })
     }
 
-    /// Returns the options of an animation's frames.
-    pub fn animation_options(&self) -> Result<FigureOptions, String> {
-        let how = self.options_without_span(FigureContent::Stage);
-        if how.what != FigureContent::Stage {
-            return Err(
-                "an animation shows only the stage. Draw the diagram as a still, in SVG or PNG".to_owned()
-            );
+    /// Returns the options of a lab's still. Unless it is given a height, a diagram takes what it needs.
+    pub fn still_options(&self, default: FigureContent) -> Result<FigureOptions, String> {
+        let mut how = self.options(default)?;
+        if how.what == FigureContent::Diagram && self.height.is_none() {
+            how.size.1 = DIAGRAM_HEIGHT_MAX;
         }
         Ok(how)
     }
 
-    fn options_without_span(&self, default: FigureContent) -> FigureOptions {
+    /// Returns what `--show` asks for, if it names the stage, the diagram or both.
+    pub fn content(&self) -> Option<FigureContent> {
+        words(&self.show).into_iter().find_map(FigureContent::named)
+    }
+
+    pub fn options_without_span(&self, default: FigureContent) -> FigureOptions {
         let (width, height) = if self.steps { PROJECTOR.size } else { SIZE };
         FigureOptions {
-            what: words(&self.show).into_iter().find_map(view).unwrap_or(default),
+            what: self.content().unwrap_or(default),
             size: (self.width.map_or(width, f64::from), self.height.map_or(height, f64::from)),
             scale: self.scale,
             dark: self.theme == Theme::Dark,
@@ -195,29 +200,14 @@ impl Args {
     }
 
     fn shown_parts(&self) -> Vec<&str> {
-        words(&self.show).into_iter().filter(|word| view(word).is_none()).collect()
+        words(&self.show).into_iter().filter(|word| FigureContent::named(word).is_none()).collect()
     }
 
-    /// The time range of the diagram, if `--from` and `--until` are given.
-    fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
-        match (&self.from, &self.until) {
-            (Some(from), Some(until)) => {
-                Ok(Some((parse_time("--from", from)?, parse_time("--until", until)?)))
-            }
-            (None, None) => Ok(None),
-            _ => {
-                Err("a diagram needs both --from and --until. For a moving picture, add --animate".to_owned())
-            }
-        }
-    }
-}
-
-fn view(word: &str) -> Option<FigureContent> {
-    match word {
-        "stage" => Some(FigureContent::Stage),
-        "diagram" => Some(FigureContent::Diagram),
-        "both" => Some(FigureContent::Both),
-        _ => None,
+    /// The time range of the diagram, if `--from` or `--until` is given.
+    pub fn span(&self) -> Result<Option<(Micros, Micros)>, String> {
+        let from = self.from.as_deref().map(|text| parse_time("--from", text)).transpose()?;
+        let until = self.until.as_deref().map(|text| parse_time("--until", text)).transpose()?;
+        Ok(from.or(until).map(|_| (from.unwrap_or(0), until.unwrap_or(Micros::MAX))))
     }
 }
 

@@ -17,6 +17,7 @@ pub enum Format {
     Svg,
     Png,
     Gif,
+    Mermaid,
 }
 
 impl Format {
@@ -25,11 +26,12 @@ impl Format {
         let extension = path.extension().unwrap_or_default().to_string_lossy().to_ascii_lowercase();
         let format = match extension.as_str() {
             "svg" => return Ok(Format::Svg),
+            "mmd" => return Ok(Format::Mermaid),
             "png" => Format::Png,
             "gif" => Format::Gif,
             _ => {
                 return Err(format!(
-                    "{}: the file's extension chooses the format. Use .svg, .png or .gif",
+                    "{}: the file's extension chooses the format. Use .svg, .png, .gif or .mmd",
                     path.display()
                 ));
             }
@@ -51,6 +53,9 @@ impl Format {
         match self {
             Format::Svg => Ok(()),
             Format::Png => Err("a PNG can't move. Write an SVG or a GIF, or leave out --animate".to_owned()),
+            Format::Mermaid => {
+                Err("Mermaid can't move. Write an SVG or a GIF, or leave out --animate".to_owned())
+            }
             Format::Gif => check_size("GIF", size, netsplit_draw::export::gif::PIXELS_MAX),
         }
     }

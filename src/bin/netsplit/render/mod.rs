@@ -16,6 +16,7 @@ use args::Theme;
 use format::{FONT, Format};
 use netsplit_catalogue::resolve;
 use netsplit_catalogue::route::{self, Route};
+use netsplit_draw::diagram::mermaid;
 use netsplit_draw::export::animation::AnimatedSvg;
 use netsplit_draw::export::{self, FigureContent, SvgFile, markdown};
 use netsplit_draw::snippet::folder_of;
@@ -44,6 +45,10 @@ pub fn render(args: &Args) -> Result<String, String> {
     if args.animate || format == Format::Gif {
         return animate(args, output, format);
     }
+    if let Some(path) = output.filter(|_| format == Format::Mermaid) {
+        write_whole(path, mermaid(args)?.as_bytes())?;
+        return Ok(String::new());
+    }
     let figure = themed(still(args)?, args);
     let Some(path) = output else { return Ok(figure.with_font(FONT).svg) };
     write_whole(path, &format.encode_still(figure)?)?;
@@ -62,17 +67,55 @@ fn still(args: &Args) -> Result<SvgFile, String> {
                     .to_owned(),
             );
         }
+        if args.from.is_some() != args.until.is_some() {
+            return Err("the diagram of a log needs both --from and --until".to_owned());
+        }
         return log_figure(args, path, &args.log);
     }
     if let Some(runs) = args.which.comparison() {
         return comparison(args, runs);
     }
-    let scenario = args.which.until("--at", args.at.as_deref())?;
+    let (scenario, light) = run(args, args.content() == Some(FigureContent::Diagram))?;
+    lab_figure(args, scenario, light)
+}
+
+fn mermaid(args: &Args) -> Result<String, String> {
+    if args.which.log_file().is_some() || args.which.comparison().is_some() {
+        return Err("Mermaid needs one run of a lab, not a log or a comparison. Write an SVG".to_owned());
+    }
+    if args.content().is_some_and(|content| content != FigureContent::Diagram) {
+        return Err("Mermaid can only show the diagram. Leave out --show, or write an SVG".to_owned());
+    }
+    let (scenario, light) = run(args, true)?;
+    let (player, figure) = player(args, scenario)?;
+    let span = args.span()?;
+    if span.is_some_and(|(from, until)| from >= until) {
+        return Err(export::FigureError::Span.to_string());
+    }
+    Ok(mermaid::write(&player, &figure.highlights(light), span))
+}
+
+/// Returns the run up to the instant to draw, and what an example shows of it there.
+fn run(args: &Args, is_diagram: bool) -> Result<(Scenario, Highlights), String> {
+    let (option, time) = match (&args.at, &args.until) {
+        (None, Some(until)) if is_diagram => ("--until", Some(until.as_str())),
+        (at, _) => ("--at", at.as_deref()),
+    };
+    let mut scenario = args.which.until(option, time)?;
+    // As in an animation, a lab's name alone stands for the scenario that it opens with.
+    if is_diagram
+        && time.is_none()
+        && args.from.is_none()
+        && args.which.is_bare_lab()
+        && let Ok(Route::Lab(opening)) = route::parse(&format!("#/{}", scenario.lab))
+    {
+        scenario = Scenario { shown: When::after_all_events_at(crate::common::end(&opening)), ..*opening };
+    }
     let light = match args.which.example()? {
         Some(lesson) => highlights_at(lesson, scenario.shown.at)?,
         None => Highlights::default(),
     };
-    lab_figure(args, scenario, light)
+    Ok((scenario, light))
 }
 
 /// Returns what an example hides or points at in the step that includes the time `at`.
@@ -87,8 +130,9 @@ fn highlights_at(lesson: Lesson, at: Micros) -> Result<Highlights, String> {
 
 pub fn lab_figure(args: &Args, scenario: Scenario, light: Highlights) -> Result<SvgFile, String> {
     let (player, figure) = player(args, scenario)?;
-    let how = args.options(FigureContent::Stage)?;
-    export::svg_with(&player, &how, figure.highlights(light)).map_err(|why| why.to_string())
+    let how =
+        args.still_options(if light.is_diagram { FigureContent::Diagram } else { FigureContent::Stage })?;
+    export::svg_with(&player, &how, &figure.highlights(light)).map_err(|why| why.to_string())
 }
 
 /// Plays a run up to its instant, with the names, the sites and the parts that the options ask for.
@@ -135,7 +179,7 @@ fn comparison(args: &Args, runs: [Scenario; 2]) -> Result<SvgFile, String> {
 
 /// Draws an animation, and returns the text to print: the SVG, or else the Markdown that shows the file.
 fn animate(args: &Args, output: Option<&Path>, format: Format) -> Result<String, String> {
-    let how = args.animation_options()?;
+    let how = args.options_without_span(FigureContent::Stage);
     format.check_animation(&how)?;
     let (source, figure) = source(args)?;
     let mut animation =

@@ -41,8 +41,10 @@ pub trait LabPanels {
     fn arrive(&mut self, address: &str, playback: &mut Playback, lesson: Option<&dyn ActiveLesson>);
     /// Renders the content of each layout slot.
     fn render_slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots;
-    /// Returns the page's CSS classes for the open panels, the open diagram and for presenter mode.
+    /// Returns the page's CSS classes for the open panels and for presenter mode.
     fn css_classes(&self) -> String;
+    /// Returns what closes the diagram, if the reader has opened it.
+    fn diagram_closer(&self) -> Option<Callback<()>>;
     /// Returns whether presenter mode is on, which enlarges the stage and hides the surrounding UI.
     fn is_presenting(&self) -> bool;
     /// Returns whether a search is running, which gets its time from animation frames.
@@ -78,7 +80,6 @@ pub struct LayoutSlots {
     pub above: Html,
     /// The next invitation, which stands beside the sentence on a small screen.
     pub start_line: Html,
-    pub diagram: Html,
     pub diagram_button: Html,
     /// The tabs and the open panel.
     pub panels: Html,
@@ -119,7 +120,7 @@ fn scroll_to_stage() {
 }
 
 /// Returns whether the panels open as a sheet instead of standing beside the stage.
-fn is_screen_small() -> bool {
+pub(super) fn is_screen_small() -> bool {
     platform::media("(max-width: 900px), (max-height: 560px)")
 }
 
@@ -133,6 +134,7 @@ struct LoadedLabPanels {
     /// Whether the panels are open on a small screen or in presenter mode.
     are_panels_open: bool,
     is_diagram_open: bool,
+    close_diagram: Callback<()>,
     /// Whether the run that the link leads to has yet to appear.
     is_opening: bool,
     /// The tab that the reader opened, if any.
@@ -180,6 +182,7 @@ impl LoadedLabPanels {
             close_panels: happens.reform(|()| Event::Panels { is_open: false }),
             open_editor: happens.reform(Event::OpenEditor),
             dispatch,
+            close_diagram: happens.reform(|()| Event::Diagram { is_open: false }),
             happens,
             are_panels_open: matches!(evidence, Some(Evidence::Panel(_))),
             is_diagram_open: matches!(evidence, Some(Evidence::Diagram)),
@@ -258,9 +261,12 @@ impl LabPanels for LoadedLabPanels {
         class!(
             self.is_presenting().then_some("presenting"),
             self.are_panels_open.then_some("open-right"),
-            self.is_diagram_open.then_some("open-diagram"),
             self.shown_editor().map(Editor::css_classes)
         )
+    }
+
+    fn diagram_closer(&self) -> Option<Callback<()>> {
+        self.is_diagram_open.then(|| self.close_diagram.clone())
     }
 
     fn is_presenting(&self) -> bool {
@@ -337,10 +343,6 @@ impl LabPanels for LoadedLabPanels {
             Event::Diagram { is_open } => {
                 self.is_diagram_open = is_open;
                 self.are_panels_open &= !is_open;
-                // On a small screen, the diagram and the answer share one sheet.
-                if is_screen_small() {
-                    playback.close_question();
-                }
             }
             Event::Panels { is_open } => {
                 playback.close_question();

@@ -8,9 +8,8 @@ use crate::page::example::Editor;
 use crate::page::header::back_to_exercise;
 use crate::page::lesson::ActiveLesson;
 use crate::page::run::actions::resizing_entries;
-use crate::page::run::diagram::{DiagramProps, drawer_button_view, drawer_view};
 use crate::page::run::incident::{Place, incident_button, incident_view};
-use crate::page::run::panels::{self, TabbedPanels, sheet_head_view};
+use crate::page::run::panels::{self, TabbedPanels};
 use crate::page::run::run_header::{RunHeader, RunPage, run_header_view};
 use crate::page::run::search::search_card_view;
 use crate::page::run::survival::{SurvivalProps, survival_view};
@@ -26,16 +25,10 @@ use yew::prelude::*;
 impl LoadedLabPanels {
     pub(super) fn slots(&self, playback: &Playback, lesson: Option<&dyn ActiveLesson>) -> LayoutSlots {
         let player = playback.player_at_last_panel_refresh(Side::Left);
-        let has_tools = lesson.is_none_or(ActiveLesson::has_tools);
-        let diagram = DiagramProps::new(playback, has_tools, &self.dispatch);
         let topic = if self.shown.is_presenting() { None } else { self.topic.clone() };
         let title = title_row::TitleRow::new(player, topic, lesson, self.example_opener(), &self.dispatch);
         let is_open = self.is_diagram_open;
         let toggle_diagram = self.happens.reform(move |_| Event::Diagram { is_open: !is_open });
-        let diagram_head = is_open.then(|| {
-            let close = self.happens.reform(|()| Event::Diagram { is_open: false });
-            sheet_head_view(t!("Diagram"), t!("Close the diagram"), &close)
-        });
         let above = match (&self.visit, lesson) {
             (Some(visit), _) => html! { <div class="to-exercise">{ back_to_exercise(visit) }</div> },
             (None, None) => self.by_settings(playback, rule_off::line),
@@ -48,8 +41,9 @@ impl LoadedLabPanels {
             header: self.header(playback, lesson),
             title: memo_view(title, title_row::title_row_view),
             above: html! { <>{ above }{ example.at_stage }</> },
-            diagram: html! { <>{ diagram_head }{ drawer_view(diagram) }</> },
-            diagram_button: drawer_button_view(is_open, toggle_diagram),
+            diagram_button: html! {
+                <button type="button" class="btn pull" aria-expanded={is_open.to_string()} onclick={toggle_diagram}>{ t!("Diagram") }</button>
+            },
             panels: html! { <>{ example.panel }{ self.tabs(playback, lesson.is_some(), start) }</> },
             blackout: self.shown.blackout_view(),
         }

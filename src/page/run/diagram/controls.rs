@@ -1,80 +1,77 @@
-//! The diagram's toolbar, with controls to follow the playhead, zoom, search and hide lanes.
+//! The diagram's toolbar, with controls to follow the run, search, hide lanes and close it.
 
+use super::model::Choices;
+use crate::page::widgets::icons::{self, icon};
+use netsplit_draw::diagram::find;
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
+use netsplit_sim::{NodeId, SWARM_THRESHOLD};
 use netsplit_text::t;
-use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 #[derive(PartialEq)]
-pub struct ControlsProps {
+pub struct ToolbarProps {
     pub player: PlayerHandle,
-    /// Whether to show the search, lane and zoom controls as well as the follow button.
-    pub tools: bool,
-    /// Whether there are too many lanes to list.
-    pub swarm: bool,
-    /// Whether the reader has panned away from the playhead.
-    pub panned: bool,
-    /// The nodes whose lanes are hidden.
-    pub hidden: Rc<netsplit_sim::SortedSet<u16>>,
-    /// The text in the search field.
-    pub query: AttrValue,
-    /// The selected event, which is the starting point for a search.
+    /// Without tools, it only has the buttons that undo what the reader has done.
+    pub has_tools: bool,
+    pub is_following: bool,
+    pub choices: Choices,
+    /// The selected event, at which a search starts.
     pub from: Option<u64>,
-    /// Makes the view follow the playhead again.
     pub follow: Callback<()>,
-    /// Zooms by the given factor.
-    pub zoom: Callback<f64>,
-    /// Hides or shows a node's lane.
-    pub toggle: Callback<u16>,
-    pub find: Callback<AttrValue>,
+    pub choose: Callback<Choices>,
+    pub close: Option<Callback<()>>,
     pub dispatch: Callback<Msg>,
 }
 
-pub fn diagram_toolbar_view(props: &ControlsProps) -> Html {
-    let zoom = |factor: f64| {
-        let zoom = props.zoom.clone();
-        Callback::from(move |_: MouseEvent| zoom.emit(factor))
-    };
-    let follow = props.follow.reform(|_: MouseEvent| ());
+pub fn toolbar_view(props: &ToolbarProps) -> Html {
+    let folded = Choices { unfolded: Vec::new(), ..props.choices.clone() };
     html! {
-        <div class="st-bar">
-            <span class="st-follow">
-                if props.panned {
-                    <button type="button" class="btn" onclick={follow}>{ t!("Follow the run") }</button>
-                }
-            </span>
-            if props.tools {
-                <Find player={props.player.clone()} query={props.query.clone()} from={props.from}
-                    find={props.find.clone()} follow={props.follow.clone()} dispatch={props.dispatch.clone()} />
-                if !props.swarm { { lanes_menu(props) } }
-                <button type="button" class="btn st-zoom" aria-label={t!("Zoom out")} onclick={zoom(1.0 / 1.5)}>{ "−" }</button>
-                <button type="button" class="btn st-zoom" aria-label={t!("Zoom in")} onclick={zoom(1.5)}>{ "+" }</button>
+        <>
+            if props.has_tools {
+                <div class="diagram-bar">
+                    <Find player={props.player.clone()} from={props.from} follow={props.follow.clone()} dispatch={props.dispatch.clone()} />
+                    if props.player.get().node_names().len() <= SWARM_THRESHOLD { { lanes_menu(props) } }
+                    if let Some(close) = &props.close {
+                        <button type="button" class="btn ghost" aria-label={t!("Close the diagram")} onclick={close.reform(drop)}>{ icon(icons::CLOSE) }</button>
+                    }
+                </div>
             }
-        </div>
+            <div class="diagram-returns">
+                if !props.choices.unfolded.is_empty() {
+                    <button type="button" class="btn small" onclick={props.choose.reform(move |_| folded.clone())}>{ t!("Fold routine messages") }</button>
+                }
+                if !props.is_following {
+                    <button type="button" class="btn small" onclick={props.follow.reform(drop)}>{ t!("Follow the run") }</button>
+                }
+            </div>
+        </>
     }
 }
 
-fn lanes_menu(props: &ControlsProps) -> Html {
+fn lanes_menu(props: &ToolbarProps) -> Html {
     let player = props.player.get();
     let names = player.node_titles();
-    let shown = names.len() - props.hidden.len();
-    let lane = |(i, name): (usize, &String)| {
-        let toggle = props.toggle.reform(move |_: Event| i as u16);
-        let checked = !props.hidden.contains(&(i as u16));
-        html! {
-            <label key={i}><input type="checkbox" {checked} disabled={checked && shown == 1} onchange={toggle} />{ name }</label>
-        }
+    let hidden = &props.choices.hidden;
+    let shown = names.len().saturating_sub(hidden.len());
+    let lane = |(nth, name): (usize, &String)| {
+        let node = NodeId::from(nth);
+        let checked = !hidden.contains(&node);
+        let mut toggled = props.choices.clone();
+        toggled.hidden.retain(|other| *other != node);
+        toggled.hidden.extend(checked.then_some(node));
+        let onchange = props.choose.reform(move |_: Event| toggled.clone());
+        html! { <label key={nth}><input type="checkbox" {checked} disabled={checked && shown == 1} {onchange} />{ name }</label> }
     };
-    let summary = if props.hidden.is_empty() {
+    let summary = if hidden.is_empty() {
         t!("Lanes").to_owned()
     } else {
         t!("Lanes {shown}/{all}", shown, all = names.len())
     };
     html! {
-        <details class="st-lanes">
+        <details class="diagram-lanes">
             <summary class="btn">{ summary }</summary>
-            <div class="st-menu" role="group" aria-label={t!("Lanes shown")}>{ for names.iter().enumerate().map(lane) }</div>
+            <div role="group" aria-label={t!("Lanes shown")}>{ for names.iter().enumerate().map(lane) }</div>
         </details>
     }
 }
@@ -82,19 +79,18 @@ fn lanes_menu(props: &ControlsProps) -> Html {
 #[derive(Properties, PartialEq)]
 struct FindProps {
     player: PlayerHandle,
-    query: AttrValue,
     from: Option<u64>,
-    find: Callback<AttrValue>,
     follow: Callback<()>,
     dispatch: Callback<Msg>,
 }
 
 #[component]
 fn Find(props: &FindProps) -> Html {
+    let query = use_state_eq(AttrValue::default);
     let missed = use_state_eq(|| false);
     let step = {
         let player = props.player.clone();
-        let query = props.query.clone();
+        let query = query.clone();
         let from = props.from;
         let dispatch = props.dispatch.clone();
         let follow = props.follow.clone();
@@ -104,14 +100,7 @@ fn Find(props: &FindProps) -> Html {
                 let player = player.get();
                 let from = from.unwrap_or(player.current_instant().events);
                 let edge = player.timeline.recording_end().events;
-                let n = netsplit_draw::diagram::find::next(
-                    player.trace(),
-                    player.node_titles(),
-                    query.trim(),
-                    from,
-                    edge,
-                    forward,
-                );
+                let n = find::next(player.trace(), player.node_titles(), query.trim(), from, edge, forward);
                 n.and_then(|n| Some((n, player.timeline.instant_after_event(n)?)))
             };
             missed.set(found.is_none());
@@ -123,17 +112,17 @@ fn Find(props: &FindProps) -> Html {
         }
     };
     let oninput = {
-        let find = props.find.clone();
+        let find = query.setter();
         let missed = missed.clone();
         Callback::from(move |event: InputEvent| {
             missed.set(false);
-            find.emit(event.target_unchecked_into::<HtmlInputElement>().value().into());
+            find.set(event.target_unchecked_into::<HtmlInputElement>().value().into());
         })
     };
     let onkeydown = {
         let step = step.clone();
-        let find = props.find.clone();
-        let empty = props.query.is_empty();
+        let find = query.setter();
+        let empty = query.is_empty();
         Callback::from(move |event: KeyboardEvent| match event.key().as_str() {
             "Enter" if !empty => {
                 event.prevent_default();
@@ -141,7 +130,7 @@ fn Find(props: &FindProps) -> Html {
             }
             "Escape" if !empty => {
                 event.stop_propagation();
-                find.emit(AttrValue::default());
+                find.set(AttrValue::default());
             }
             _ => {}
         })
@@ -151,16 +140,16 @@ fn Find(props: &FindProps) -> Html {
         Callback::from(move |_: MouseEvent| step(forward))
     };
     html! {
-        <span class="st-find" role="search">
+        <span class="diagram-find" role="search">
             <input class="field" type="search" aria-label={t!("Find in the diagram")} placeholder={t!("Search")} autocomplete="off"
-                value={props.query.clone()} {oninput} {onkeydown} />
-            <span class="st-steps">
-                if !props.query.is_empty() {
-                    <button type="button" class="btn st-zoom" aria-label={t!("Previous match")} onclick={go(false)}>{ "‹" }</button>
-                    <button type="button" class="btn st-zoom" aria-label={t!("Next match")} onclick={go(true)}>{ "›" }</button>
+                value={(*query).clone()} {oninput} {onkeydown} />
+            <>
+                if !query.is_empty() {
+                    <button type="button" class="btn" aria-label={t!("Previous match")} onclick={go(false)}>{ "‹" }</button>
+                    <button type="button" class="btn" aria-label={t!("Next match")} onclick={go(true)}>{ "›" }</button>
                 }
-            </span>
-            <span role="status" class={if *missed { "st-missed" } else { "unseen" }}>{ if *missed { t!("No matches") } else { "" } }</span>
+            </>
+            <span role="status" class={if *missed { "hint" } else { "unseen" }}>{ if *missed { t!("No matches") } else { "" } }</span>
         </span>
     }
 }

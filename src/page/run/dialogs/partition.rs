@@ -129,7 +129,7 @@ pub fn PartitionForm(props: &Props) -> Html {
     let mut sides = sides(&chosen);
     queries::adjust_cut(&player.timeline, &mut sides);
     let names = player.node_titles();
-    let shown: Vec<_> = sides.iter().map(|side| side.names_or_count(names)).collect();
+    let shown: Vec<_> = sides.iter().map(|side| side_in_words(side, names)).collect();
     let ready = sides.len() > 1;
 
     let act = {
@@ -165,4 +165,12 @@ pub fn PartitionForm(props: &Props) -> Html {
             <p class="buttons submit"><button class="btn primary" autofocus={true} disabled={!ready} onclick={act}>{ t!("Split") }</button></p>
         </div>
     }
+}
+
+/// All sides get commas if any name has a space, so that they read alike.
+fn side_in_words(side: &NodeSet, names: &[String]) -> String {
+    if names.len() > SWARM_THRESHOLD || !names.iter().any(|name| name.contains(' ')) {
+        return side.names_or_count(names);
+    }
+    side.iter().map(|node| names[node.index()].as_str()).collect::<Vec<_>>().join(", ")
 }

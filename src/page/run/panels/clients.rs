@@ -15,7 +15,7 @@ use netsplit_draw::clients::verdict::{
     JUDGED_MAX, Judgement, WeakerVerdict, fingerprint, in_words, judgement_of_run,
 };
 use netsplit_draw::describe::name;
-use netsplit_draw::diagram::scale::{tick_label, tick_step};
+use netsplit_draw::numbers::tick_step;
 use netsplit_draw::numbers::{capital, px, seconds};
 use netsplit_draw::stage::primitives::geometry::path;
 use netsplit_engine::controls::{Msg, PlayerHandle};
@@ -260,7 +260,7 @@ fn ticks(chart: &HistoryChart, height: f64) -> Html {
         html! {
             <g key={i.to_string()}>
                 <path class="st-tick" d={format!("M{x} 0V{}", px(height - 16.0))} />
-                <text class="st-time" x={x} y={px(height - 3.0)}>{ tick_label(i * step) }</text>
+                <text class="st-time" x={x} y={px(height - 3.0)}>{ netsplit_sim::FormattedMs(i * step).to_string() }</text>
             </g>
         }
     });

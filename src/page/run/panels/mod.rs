@@ -20,7 +20,7 @@ pub use checks::{guarantees_view, verdict_symbol_and_css_class};
 pub use clients::ClientOperationsPanel;
 pub use fold::fold_view;
 pub use story::{StoryPanel, why_button};
-pub use tabs::{TabbedPanels, prefetch_panels, sheet_head_view};
+pub use tabs::{TabbedPanels, prefetch_panels};
 
 use netsplit_engine::controls::{Msg, PlayerHandle, Selection};
 

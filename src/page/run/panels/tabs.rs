@@ -200,7 +200,7 @@ pub fn TabbedPanels(props: &PanelsProps) -> Html {
 }
 
 /// Renders the name of what a small screen's sheet shows, and the button that closes the sheet.
-pub fn sheet_head_view(title: &'static str, close_label: &'static str, close: &Callback<()>) -> Html {
+fn sheet_head_view(title: &'static str, close_label: &'static str, close: &Callback<()>) -> Html {
     html! {
         <div class="sheet-head">
             <b aria-hidden="true">{ title }</b>

@@ -12,5 +12,6 @@ mod swarm;
 mod tooltip;
 mod view;
 
+pub use pointer::use_node_click_handler;
 pub use props::StageProps;
 pub use view::{stage_view, unmeasured_stage_view};

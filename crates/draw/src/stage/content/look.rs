@@ -65,6 +65,8 @@ pub struct Highlights {
     pub hides_labels: bool,
     /// Whether the sides of a partition go without headings in an export. An embed's style sheet hides them.
     pub hides_sides: bool,
+    /// Whether the diagram takes the stage's place.
+    pub is_diagram: bool,
     /// Only an example has a canvas.
     pub canvas: Option<Rc<Canvas>>,
     /// Whether that example is open in the editor, which records where cards are dragged.

@@ -19,11 +19,11 @@ pub fn draw(out: &mut Shapes, highlighted: &NodeSet, ellipse: Rect, layout: &Lay
     let rise = heights.reduce(f64::min).map_or(0.0, |height| (height / 2.0 - 18.0).max(0.0));
     let middle = middle - Point::new(0.0, rise);
     if !layout.islands.is_empty() {
-        let circle: Vec<Point> = (0..72)
+        let circle: Vec<Point> = (0..=72)
             .map(|step| Point::clockwise(f64::from(step) / 72.0))
             .map(|way| middle + Point::new(way.x * radii.x, way.y * radii.y))
             .collect();
-        out.path(path(&circle, true), (Kind::Band { is_broken: true }, ""));
+        out.path(path(&circle, false), (Kind::Band { is_broken: true }, ""));
         return;
     }
     // With no card at its bottom, the ellipse can reach below the stage.

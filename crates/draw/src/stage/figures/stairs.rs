@@ -43,7 +43,10 @@ pub fn route(layout: &Layout, message: &MessageRecord) -> Option<Route> {
 
 pub fn draw(out: &mut Shapes, space: &mut Space, since: Micros, cx: FigureContext) {
     let FigureContext { moment, layout, .. } = cx;
-    steps(out, &layout.shown().map(|(_, spot)| spot.body).collect::<Vec<_>>());
+    // The steps would hide a side's heading, and join what the tear divides.
+    if layout.tear.is_none() {
+        steps(out, &layout.shown().map(|(_, spot)| spot.body).collect::<Vec<_>>());
+    }
     routine_paths(out, cx);
     let time = moment.time_us;
     let events = moment.when.events;

@@ -108,7 +108,10 @@ impl Tokens<'_> {
                 });
             }
             if !beneath.0.is_empty() {
-                dots.group(self.attributes(flight), beneath);
+                // Only the cross fades. Through a fading label, lines would show.
+                let dot = flight.message_dot;
+                let opacity = dot.gone.then(|| ("opacity", number((FAINT + 2.0 * dot.left).min(1.0), 2)));
+                dots.group(self.attributes(flight).into_iter().chain(opacity).collect(), beneath);
             }
         }
         areas
@@ -335,7 +338,7 @@ impl Tokens<'_> {
             (flight.emphasis == Emphasis::Receding).then_some("receding"),
             flight.dim.then_some("dimmed"),
         );
-        let mut attributes = vec![
+        vec![
             // Without a key, every arrival would make the page rewrite all later messages.
             ("key", flight.number.to_string()),
             ("class", class),
@@ -344,9 +347,7 @@ impl Tokens<'_> {
             ("data-from", name(flight.name.from)),
             ("data-to", name(flight.name.to)),
             ("data-fate", if flight.is_lost() { "lost" } else { "arrives" }.to_owned()),
-        ];
-        attributes.extend(dot.gone.then(|| ("opacity", number((FAINT + 2.0 * dot.left).min(1.0), 2))));
-        attributes
+        ]
     }
 }
 

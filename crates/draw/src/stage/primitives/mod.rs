@@ -1,7 +1,7 @@
 //! What every drawing is made of: points, lengths, text and shapes.
 
 pub mod geometry;
-pub(super) mod icons;
+pub(crate) mod icons;
 pub mod kind;
 pub mod measures;
 pub mod shape;

@@ -1,14 +1,13 @@
-//! The space-time diagram of a run loaded from a file. It uses the same layers, tints and styles as a lab's
-//! diagram. However, it skips everything outside the window and draws each pixel only once, so the cost of a
-//! frame barely depends on the length of the log.
+//! The space-time diagram of a run loaded from a file. Time runs to the right, and is to scale. It skips
+//! everything outside the window and draws each pixel only once, so the cost of a frame barely depends on the length
+//! of the log.
 
 use super::{faults, marks};
-use netsplit_draw::diagram::backdrop::{playhead, tick, tinted_stretch};
-use netsplit_draw::diagram::lanes::{Tint, tint};
-use netsplit_draw::diagram::layers::{self, Layers};
-use netsplit_draw::diagram::scale::{BOTTOM, Lanes, TOP, Window, gutter, tick_step};
+use crate::backdrop::{Tint, playhead, tick, tint, tinted_stretch};
+use crate::layers::{self, Layers};
+use crate::scale::{BOTTOM, Lanes, TOP, Window, gutter};
 use netsplit_draw::markup::{Element, Markup};
-use netsplit_draw::numbers::px;
+use netsplit_draw::numbers::{px, tick_step};
 use netsplit_logs::{Axis, Cone, NodeState, Run};
 use netsplit_sim::{Micros, NodeId, SortedSet, format_decimal};
 use netsplit_text::marked;
@@ -97,8 +96,8 @@ impl Geometry {
         let shown = run.lanes.len().saturating_sub(hidden.len()).max(1) as f64;
         let gap = ((height - TOP - BOTTOM) / shown).clamp(GAP.0, GAP.1);
         let hidden: SortedSet<u16> = hidden.iter().copied().collect();
-        let lanes = Lanes::new(run.lanes.len(), &hidden, TOP + gap * shown + BOTTOM);
-        let gutter = gutter(&run.lanes, &[]);
+        let lanes = Lanes::new(run.lanes.len(), &hidden, gap);
+        let gutter = gutter(&run.lanes);
         let width = (width - gutter).max(3.0 * MARGIN);
         let scale = ((width - 2.0 * MARGIN) / (stretch.until - stretch.from)).clamp(ZOOM.0, ZOOM.1);
         Geometry { window: Window { left: stretch.from - MARGIN / scale, scale, width }, lanes, gutter }
@@ -164,7 +163,6 @@ impl Diagram<'_> {
             ]),
             marks: marks::rings(self),
             cursors: selected_x.map_or_default(|x| playhead(x, *window, lanes)),
-            ..Layers::default()
         };
         layers.markup("own", *gutter, *window, lanes)
     }

@@ -3,14 +3,13 @@
 use crate::diagram::{Diagram, Geometry, Stretch, Visibility};
 use crate::stage;
 use netsplit_draw::export::{
-    DIAGRAM, FigureContent, FigureError, FigureOptions, Part, STAGE, SvgFile, assembled,
+    FigureContent, FigureError, FigureOptions, Part, STAGE, SvgFile, TOKENS, assembled,
 };
 use netsplit_logs::Run;
 use netsplit_text::tn;
 
 /// The style sheets of the diagram.
-const OWN_DIAGRAM: [&str; 3] =
-    [DIAGRAM[0], DIAGRAM[1], include_str!("../../../../../static/extras/own_runs.css")];
+const OWN_DIAGRAM: [&str; 2] = [TOKENS, include_str!("../../../../../static/extras/own_runs.css")];
 
 /// Renders a figure of `run` with the given `title`. The stage shows the moment just after `event`. The
 /// diagram marks the findings, and shows the whole run unless a span is requested.

@@ -2,10 +2,13 @@
 //!
 //! They have their own crate because the page optimises the readers for speed, and everything else for size.
 
+mod backdrop;
 pub mod diagram;
 mod faults;
 mod figure;
+mod layers;
 mod marks;
+pub mod scale;
 pub mod stage;
 pub mod waterfall;
 

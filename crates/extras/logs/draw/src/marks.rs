@@ -4,7 +4,6 @@ use super::diagram::{Diagram, Visibility};
 use super::topic_class;
 use netsplit_draw::class::class;
 use netsplit_draw::diagram::causal::Emphasis;
-use netsplit_draw::diagram::piece::light_class;
 use netsplit_draw::markup::{Element, Markup};
 use netsplit_draw::numbers::px;
 use netsplit_draw::stage::primitives::geometry::{Point, path};
@@ -73,7 +72,7 @@ pub fn dots(diagram: &Diagram) -> Markup {
     paths
         .into_iter()
         .map(|((light, topic), data)| {
-            Element::path(data).class(class!("own-dots", topic, size, light_class(light.0)))
+            Element::path(data).class(class!("own-dots", topic, size, light.0.class()))
         })
         .collect()
 }
@@ -119,7 +118,7 @@ pub fn arrows(diagram: &Diagram) -> Markup {
                 "st-line",
                 routine,
                 is_half.then_some("own-half"),
-                light_class(light)
+                light.class()
             ))
         })
         .collect()

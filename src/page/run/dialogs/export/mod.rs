@@ -9,6 +9,7 @@ use crate::page::widgets::error_text::error_text_view;
 use crate::platform;
 use logs::log_export_view;
 use netsplit_catalogue::lazy::{Lazy, lazy};
+use netsplit_draw::diagram::mermaid;
 use netsplit_draw::export::{self, FigureContent, FigureForm, SvgFile};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::text_export::stem;
@@ -73,6 +74,12 @@ fn Export(props: &Props) -> Html {
         let stem = stem(&props.player.get());
         Callback::from(move |_: MouseEvent| save(&figure, &ask, &stem, &say))
     };
+    let copy = {
+        let props = props.clone();
+        let ask = ask.clone();
+        let say = say.clone();
+        Callback::from(move |_: MouseEvent| copy_as_mermaid(&props, &ask, &say))
+    };
     let problem = match (&*figure, &*status) {
         (_, Some(ExportStatus::Failed(why))) | (Err(why), _) => Some(why.clone()),
         _ => None,
@@ -83,7 +90,10 @@ fn Export(props: &Props) -> Html {
             if let Ok(figure) = &*figure {
                 <img class="export-preview" src={platform::data_address(&font.add_to(figure.clone()).svg)} alt={t!("Preview of the picture")} />
             }
-            <p class="buttons"><button class="btn primary" onclick={save} disabled={figure.is_err()}>{ t!("Save picture") }</button></p>
+            <p class="buttons">
+                <button class="btn primary" onclick={save} disabled={figure.is_err()}>{ t!("Save picture") }</button>
+                if props.beside.is_none() { <button class="btn" onclick={copy} disabled={figure.is_err()}>{ t!("Copy as Mermaid") }</button> }
+            </p>
             if props.beside.is_none() { { log_export_view(&props.player, &say) } }
             { outcome_view(status.as_ref(), problem) }
         </div>
@@ -111,7 +121,17 @@ fn draw(props: &Props, ask: &FigureForm) -> Result<SvgFile, String> {
     if let Some(beside) = &props.beside {
         return Ok(export::comparison([&player, &beside.get()], &how, &props.light));
     }
-    export::svg_with(&player, &how, (*props.light).clone()).map_err(as_sentence)
+    export::svg_with(&player, &how, &props.light).map_err(as_sentence)
+}
+
+fn copy_as_mermaid(props: &Props, ask: &FigureForm, say: &Callback<ExportStatus>) {
+    let text = mermaid::write(&props.player.get(), &props.light, ask.span().ok().flatten());
+    let say = say.clone();
+    platform::copy_then(&text, move || {
+        say.emit(ExportStatus::Done(
+            t!("Copied. Paste it into a Mermaid block of your Markdown.").to_owned(),
+        ));
+    });
 }
 
 fn as_sentence(why: impl std::fmt::Display) -> String {
@@ -186,7 +206,7 @@ fn form(ask: &FigureForm, has_diagram: bool, change: &Callback<FigureForm>) -> H
             { field(t!("Scale"), &ask.scale, t!("0.5 to 8"), &text(|ask, text| ask.scale = text)) }
             { choice(t!("Theme"), &[t!("Light"), t!("Dark")], usize::from(ask.dark), |ask, i| ask.dark = i == 1) }
             if ask.what != FigureContent::Stage {
-                { field(t!("From (ms)"), &ask.from, t!("a little earlier"), &text(|ask, text| ask.from = text)) }
+                { field(t!("From (ms)"), &ask.from, t!("the start"), &text(|ask, text| ask.from = text)) }
                 { field(t!("Until (ms)"), &ask.until, t!("this moment"), &text(|ask, text| ask.until = text)) }
             }
         </fieldset>
