@@ -76,6 +76,12 @@ fn a_partition_tears_the_lanes_and_loses_messages() {
 }
 
 #[test]
+fn a_violation_has_a_row_of_its_own() {
+    let all = words(&story(&scene("crdt", "one-number-bug", 200), &Highlights::default()));
+    assert_eq!(all.iter().filter(|it| it.contains("Every Guest Once")).count(), 1, "{all:#?}");
+}
+
+#[test]
 fn a_hidden_node_has_no_lane_and_no_mention() {
     let light = Highlights { hidden: vec![NodeId(2)], ..Highlights::default() };
     let text = mermaid::write(&scene("two-phase-commit", "transfer", 135), &light, None);

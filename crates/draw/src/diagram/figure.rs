@@ -83,6 +83,16 @@ impl Sheet<'_> {
         )
     }
 
+    /// Like [`Sheet::draw`], but makes the type smaller before it leaves anything out.
+    pub fn draw_fitted(mut self, size: (f64, f64), zoom: f64, is_growing: bool) -> Figure {
+        let width = size.0 / zoom;
+        let diagram = self.diagram(lanes_max(width), NOTABLE_MAX);
+        let height = Layout::new(&diagram, (width, 0.0), self.player.trace(), &Highlighter::Off).height;
+        // The extra pixel keeps rounding from costing a row.
+        let fitting = size.1 / (HEADS_HEIGHT + height + 1.0);
+        self.draw(size, if fitting >= 1.0 { zoom.min(fitting) } else { zoom }, is_growing)
+    }
+
     /// Draws as much of the latest part as fits into `size`, enlarged by `zoom`. A figure that `is_growing` is one
     /// of a series, so it takes all of that height and marks its present row.
     pub fn draw(mut self, size: (f64, f64), zoom: f64, is_growing: bool) -> Figure {
@@ -103,12 +113,13 @@ impl Sheet<'_> {
             layout = lay_out(&diagram);
         }
         let present = diagram.present_row(self.player.current_instant()).filter(|_| is_growing);
+        let lanes = diagram.lanes.iter().map(|lane| if is_growing { lane.clone() } else { lane.timeless() });
         let drawing = Element::new("g")
             .key("diagram".to_owned())
             .attribute("transform", format!("scale({})", number(zoom, 3)))
             .class("diagram")
             .child(body(&layout, present).attribute("transform", translate(0.0, HEADS_HEIGHT)))
-            .children(heads(&diagram.lanes, layout.columns).iter().map(Shapes::element));
+            .children(heads(&lanes.collect::<Vec<_>>(), layout.columns).iter().map(Shapes::element));
         let height = if is_growing { size.1 } else { libm::ceil((HEADS_HEIGHT + layout.height) * zoom) };
         Figure { drawing: drawing.into(), height, about: about(&diagram) }
     }

@@ -2,7 +2,7 @@
 
 use super::excerpt::Excerpt;
 use netsplit_engine::player::{Player, queries};
-use netsplit_sim::{Card, CardForm, Health, Icon, NodeId, Tone, sorted_indices};
+use netsplit_sim::{Card, CardForm, Glyph, Health, Icon, NodeId, Tone, sorted_indices};
 use netsplit_text::capital;
 
 /// A lifeline, and how its node is at the playhead.
@@ -15,6 +15,16 @@ pub struct Lane {
     pub icon: Icon,
     pub tone: Option<Tone>,
     pub health: Health,
+    /// Whether its role and its health are the same in every row.
+    pub is_steady: bool,
+}
+
+impl Lane {
+    /// Leaves out what is only true at the end, for a head that stands above a whole story.
+    pub(super) fn timeless(&self) -> Lane {
+        let lane = self.clone();
+        if self.is_steady { lane } else { Lane { role: "", tone: None, health: Health::Up, ..lane } }
+    }
 }
 
 pub fn choose(player: &Player, excerpt: &Excerpt) -> Vec<Lane> {
@@ -36,7 +46,7 @@ pub fn choose(player: &Player, excerpt: &Excerpt) -> Vec<Lane> {
     // Clients stand on the outside, where a partition can take them along with their servers.
     let mut lanes: Vec<Lane> = sorted_indices(nodes.iter().map(|node| u64::from(node.0)))
         .into_iter()
-        .map(|nth| lane(player, nodes[nth]))
+        .map(|nth| lane(player, excerpt, nodes[nth]))
         .collect();
     let is_client =
         |lane: &mut Lane| lane.icon == Icon::Person || frame.nodes[lane.node.index()].kind == "client";
@@ -73,7 +83,7 @@ fn weights(excerpt: &Excerpt, count: usize, can_have_lane: &dyn Fn(NodeId) -> bo
     weights
 }
 
-fn lane(player: &Player, node: NodeId) -> Lane {
+fn lane(player: &Player, excerpt: &Excerpt, node: NodeId) -> Lane {
     let frame = player.frame();
     let own = &frame.nodes[node.index()];
     let title =
@@ -82,7 +92,14 @@ fn lane(player: &Player, node: NodeId) -> Lane {
     let plain = Card::from_glyph(String::new(), own.glyph);
     let card = picture.as_ref().and_then(|picture| picture.cards.get(node.index())).unwrap_or(&plain);
     let role = if own.health == Health::Up { own.glyph.role.text() } else { crate::describe::condition(own) };
+    let changes = &excerpt.trace.appearances;
+    let recent = changes.iter_from(changes.first_index_where(|it| it.events >= excerpt.first));
+    let mut own_changes = recent.take_while(|it| it.events <= excerpt.last).filter(|it| it.node == node);
+    let is_like_now = |glyph: Glyph| (glyph.role, glyph.tone) == (own.glyph.role, own.glyph.tone);
     Lane {
+        is_steady: own.health == Health::Up
+            && card.tone == plain.tone
+            && own_changes.all(|it| it.health == Health::Up && is_like_now(it.glyph)),
         node,
         role: if netsplit_engine::words::contains(&title, role) { "" } else { role },
         title,

@@ -3,7 +3,7 @@
 use super::Diagram;
 use super::causal::Highlighter;
 use super::paint::{self, Painted, Painter};
-use super::rows::{Arrow, Row, time};
+use super::rows::{Arrow, Band, Row, time};
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::measures::{GAP, PADDING};
 use crate::stage::primitives::shape::Shapes;
@@ -91,17 +91,13 @@ impl Layout {
         let mut painter = Painter { columns, trace, highlighter, tears: &[] };
         let mut lines = Lines::new(diagram);
         let mut top = GAP;
-        let mut shown_time = None;
+        let mut shown_time = String::new();
         for row in &diagram.rows {
             let Painted { mut shapes, height, line, starts, events } = painter.row(row);
-            let at =
-                row.instants().map(|(first, _)| first.at).filter(|_| has_time(row) && columns.margin > 0.0);
-            // A level arrow can stand below a row that began after it.
-            if let Some(at) =
-                at.filter(|at| shown_time.is_none_or(|shown| *at > shown && time(*at) != time(shown)))
-            {
-                paint::time(&mut shapes, &time(at), columns, line, height);
-                shown_time = Some(at);
+            // A level arrow can stand below a row that began after it, so the times can step back.
+            if let Some(text) = time_of(row).filter(|text| columns.margin > 0.0 && *text != shown_time) {
+                paint::time(&mut shapes, &text, columns, line, height);
+                shown_time = text;
             }
             for (n, at) in events {
                 out.events.insert(n, at + Point::new(0.0, top));
@@ -118,12 +114,12 @@ impl Layout {
     }
 }
 
-fn has_time(row: &Row) -> bool {
-    match row {
-        Row::Band(band) => band.tone.is_some(),
-        Row::Arrivals(_) => false,
-        Row::Arrows(_) | Row::Notes(_) => true,
-    }
+/// Returns a row's time, with a plus if some of its events came later.
+fn time_of(row: &Row) -> Option<String> {
+    let has_time = !matches!(row, Row::Arrivals(_) | Row::Band(Band { tone: None, .. }));
+    let [first, last] = row.instants().filter(|_| has_time).map(|(a, b)| [a, b].map(|it| time(it.at)))?;
+    let end = first.find(char::is_whitespace).unwrap_or(first.len());
+    Some(if first == last { first } else { [&first[..end], "+", &first[end..]].concat() })
 }
 
 fn key(row: &Row) -> String {

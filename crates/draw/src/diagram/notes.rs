@@ -40,6 +40,10 @@ impl NoteCache {
     /// sentence.
     pub(super) fn note(&mut self, player: &Player, excerpt: &Excerpt, n: u64, is_explained: bool) -> Words {
         let Some(event) = excerpt.trace.event(n) else { return Words::default() };
+        let number = event.own.as_ref().and_then(|clock| clock.vector.get(event.node.index()));
+        if let Some(name) = number.and_then(|number| player.world().given_event_name(event.node, *number)) {
+            return (name.to_owned(), Some(event.glyph.tone));
+        }
         let facts = excerpt.facts(n);
         let Changes { status, main, minor } = self.changes(player, n, event);
         let role = status
@@ -55,7 +59,9 @@ impl NoteCache {
         }
         let mut said: Vec<Words> = role.into_iter().chain(main.into_iter().take(1)).collect();
         if let Some(told) = facts.told.filter(|_| said.is_empty()) {
-            let milestone = told.line.milestone.map(|it| (it.text().to_owned(), None));
+            // Beside a clock, a milestone's name would seem to describe that clock.
+            let milestone =
+                told.line.milestone.filter(|_| event.own.is_none()).map(|it| (it.text().to_owned(), None));
             let sentence = without_subject(&told.line.plain_text(player.node_titles()), player, event);
             let other = milestone.or_else(|| minor.into_iter().chain(status).next());
             let repeats_arrow = !heard.is_empty() && sentence.contains(heard);
@@ -69,7 +75,7 @@ impl NoteCache {
         let text = said.into_iter().map(|(text, _)| text).collect::<Vec<_>>().join("; ");
         let cause = match event.kind {
             EventKind::Start if !is_boot(event) => t!("restarts"),
-            EventKind::Timer(name) if has_role => tr(name),
+            EventKind::Timer(name) if has_role && name.contains("timeout") => tr(name),
             _ => "",
         };
         let separator = if cause.is_empty() || text.is_empty() { "" } else { ": " };

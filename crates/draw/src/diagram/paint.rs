@@ -21,6 +21,8 @@ const WING: f64 = 3.4;
 /// How far before its receiver's lifeline a lost message ends, and how far a message to its own sender swings out.
 const SHORT: f64 = 13.0;
 const LOOP: f64 = 30.0;
+/// How far an arrow runs level before it slants.
+const RUN: f64 = 44.0;
 /// The radius of a crash's disc, of an event without words, and of a note's pin.
 const DISC: f64 = 8.0;
 const DOT: f64 = 3.5;
@@ -28,6 +30,8 @@ const PIN: f64 = 2.6;
 /// A note wraps at this many lanes' width, unless that is less than this many px.
 const NOTE_LANES: f64 = 2.4;
 const NOTE_WIDTH_MIN: f64 = 250.0;
+/// The greatest share of some words that the first of three lines takes.
+const FIRST_OF_THREE: f64 = 0.4;
 /// How far a tear swings to each side, and the height of one swing.
 const TOOTH: Point = Point::new(3.0, 8.0);
 
@@ -57,7 +61,8 @@ fn wrapped(text: &str, font: Font, room: f64) -> Vec<String> {
         return halves;
     }
     let spaces = text.match_indices(' ').map(|(at, _)| at);
-    let Some(end) = spaces.rev().find(|at| font.width(&text[..*at]) <= room) else {
+    let first_room = room.min(FIRST_OF_THREE * font.width(text));
+    let Some(end) = spaces.rev().find(|at| font.width(&text[..*at]) <= first_room) else {
         return vec![font.fitted(text, room / CONDENSED)];
     };
     [vec![text[..end].to_owned()], font.two_condensed_lines(&text[end + 1..], room)].concat()
@@ -91,7 +96,7 @@ impl Painter<'_> {
         if !first.label.is_empty() {
             let [from, to] = [first.from, first.to].map(|lane| self.columns.x(lane));
             // The label of an arrow that slants stays at its start, where it can't be taken for another's.
-            let reach = if first.is_slanted { self.columns.spacing } else { f64::MAX };
+            let reach = if first.is_slanted { self.columns.spacing.min(2.0 * RUN) * 0.75 } else { f64::MAX };
             let x = from + (to - from).clamp(-reach, reach) / 2.0;
             let (lines, area) = self.plate(&first.label, FONT, x, f64::MAX, Point::new(HAIR, 0.0));
             let area = area.moved(Point::new(0.0, 1.0));
@@ -147,11 +152,14 @@ impl Painter<'_> {
         let tip = Point::new(self.end_of(arrow), end);
         let bend = Point::new(from.x + LOOP, f64::midpoint(start, end));
         let is_loop = arrow.from == arrow.to;
-        let last = if is_loop { bend } else { from };
+        // An arrow that slants sets off level, beneath its label.
+        let run = if arrow.is_slanted { (self.columns.spacing / 2.0).min(RUN) } else { 0.0 };
+        let last =
+            if is_loop { bend } else { from + Point::new(((tip.x - from.x) / 2.0).clamp(-run, run), 0.0) };
         let is_lost = matches!(arrow.end, End::Lost(_));
         // The line ends inside the head, or it would blunt the tip.
         let base = if is_lost { tip } else { tip - (tip - last).unit() * (HEAD - 1.0) };
-        let line = if is_loop { path(&[from, bend, base], false) } else { path(&[from, base], false) };
+        let line = if last == from { path(&[from, base], false) } else { path(&[from, last, base], false) };
         let mut shapes = Shapes::default();
         shapes.path(line.clone(), ("reach", ""));
         shapes.path(line, (if arrow.is_reply { "shaft reply" } else { "shaft" }, ""));

@@ -199,7 +199,8 @@ fn diagram_part(
     is_growing: bool,
 ) -> (Part, String) {
     let sheet = Sheet { player, light, span: how.span, notes: &mut NoteCache::default() };
-    let Figure { drawing, height, about } = sheet.draw(how.size, zoom(how.big, how.size.0), is_growing);
+    let Figure { drawing, height, about } =
+        sheet.draw_fitted(how.size, zoom(how.big, how.size.0), is_growing);
     (Part { class: stage_class(false), sheets: &style::DIAGRAM, ground: "--paper", drawing, height }, about)
 }
 

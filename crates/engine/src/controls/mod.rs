@@ -42,7 +42,7 @@ pub use comparison_target::ComparisonTarget;
 pub use disk_actions::disk_actions;
 pub use handle::PlayerHandle;
 pub use msg::{Dialog, LessonAction, Msg, Question, Selection, Tab, Tool, primary_protocol_command};
-pub use notice::{Notice, caption_of_run, current_challenge};
+pub use notice::{Notice, caption_of_run, current_challenge, describe_violation};
 pub use permissions::Permissions;
 pub use questions::OpenQuestion;
 pub use runs::{RunController, delays_for_new_run, settings_for_new_run};

@@ -1,9 +1,10 @@
-//! The rows that go across all lanes: changes to the network or the settings, folds, and what has been left out.
+//! The rows that go across all lanes: changes to the network or the settings, violations, folds, and what has been left out.
 
 use super::{Step, Timed, Writer};
 use crate::diagram::rows::{Arrow, Band, time};
+use netsplit_engine::controls::describe_violation;
 use netsplit_engine::player::describe_input;
-use netsplit_sim::{Cut, DeliveryStatus, Input, MS, MessageRecord, MessageRole, Micros, Tone, When};
+use netsplit_sim::{Cut, DeliveryStatus, Input, MS, MessageRecord, MessageRole, Micros, Tone, Verdict, When};
 use netsplit_text::{t, thousands, tn, tr};
 
 /// A wait is long if it lasts this many message delays, and at least this long, in µs.
@@ -50,6 +51,24 @@ pub fn of_inputs(writer: &Writer) -> Vec<Timed> {
     }
     all.splice(0..0, earlier(writer, &earlier_cuts));
     all
+}
+
+/// Returns a band for the first violation of each property.
+pub fn of_violations(writer: &Writer) -> Vec<Timed> {
+    let player = writer.player;
+    let band = |verdict: Verdict| {
+        let how = verdict.violation.filter(|it| writer.covers(it.when))?;
+        let property = verdict.property.label.text();
+        let text = if how.nodes.iter().any(|node| writer.excerpt.request.light.hides(*node)) {
+            t!("The property “{property}” was violated.", property)
+        } else {
+            describe_violation(property, &how, player)
+        };
+        let band = Band { tone: Some(Tone::Bad), ..Band::new(Some(how.when), text) };
+        Some(Timed { when: how.when, is_event: false, step: Step::Band(band) })
+    };
+    let verdicts = (player.world().violation_count() > 0).then(|| player.world().verdicts());
+    verdicts.into_iter().flatten().filter_map(band).collect()
 }
 
 fn setting(writer: &Writer, key: &str, value: i64) -> String {

@@ -46,7 +46,8 @@ struct Writer<'a> {
     /// The clocks to show, and the nodes whose entries they leave out.
     clocks: Option<LogicalClockDisplay>,
     offstage: Vec<usize>,
-    near: Micros,
+    /// A message that takes longer than this has been held up, in µs.
+    usual_delay: Micros,
 }
 
 pub fn write(player: &Player, excerpt: &Excerpt, lanes: &[Lane], notes: &mut NoteCache) -> Script {
@@ -58,8 +59,10 @@ pub fn write(player: &Player, excerpt: &Excerpt, lanes: &[Lane], notes: &mut Not
     };
     let is_offstage = |node: &usize| has_vectors && !queries::is_on_stage(&player.timeline, (*node).into());
     let offstage = (0..player.node_names().len()).filter(is_offstage).collect();
-    let near = 2 * player.world().network_config().delay_max;
-    let writer = Writer { player, excerpt, lanes, clocks, offstage, near };
+    let network = player.world().network_config();
+    let near = 2 * network.delay_max.saturating_sub(network.delay_min) + network.delay_max / 4;
+    let usual_delay = 2 * network.delay_max;
+    let writer = Writer { player, excerpt, lanes, clocks, offstage, usual_delay };
 
     let arrows: Vec<Arrow> = excerpt.messages().filter_map(|(number, it)| writer.arrow(number, it)).collect();
     notes.prepare(player, excerpt);
@@ -130,7 +133,7 @@ impl Writer<'_> {
             ended,
             end,
             // Drawn level, a message that was held up would seem to have been sent late.
-            is_slanted: end == End::Arrived && ended.at - message.sent > self.near,
+            is_slanted: end == End::Arrived && ended.at - message.sent > self.usual_delay,
         })
     }
 
@@ -217,6 +220,7 @@ impl Writer<'_> {
             }
         }
         all.extend(bands::of_inputs(self));
+        all.extend(bands::of_violations(self));
         all
     }
 }
