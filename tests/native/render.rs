@@ -208,7 +208,7 @@ fn a_diagram_is_self_contained_in_both_themes() {
                 assert!(node.has_attribute(needed), "{theme}: {needed} of {:?}", node.text());
             }
         }
-        for name in ["n1", "n5", "leader"] {
+        for name in ["n1", "n5", "follower"] {
             assert!(texts.iter().any(|node| node.text() == Some(name)), "{theme}: {name}");
         }
         // Every referenced ID must be defined.

@@ -32,7 +32,7 @@ fn story(player: &Player, light: &Highlights) -> Diagram {
 }
 
 fn words(diagram: &Diagram) -> Vec<String> {
-    diagram.rows.iter().map(|row| row.words(&diagram.lanes)).collect()
+    diagram.rows.iter().map(|row| row.words(&diagram.lanes).replace('\u{a0}', " ")).collect()
 }
 
 #[test]
@@ -51,6 +51,21 @@ fn a_message_that_was_held_up_slants_past_those_that_overtook_it() {
     let row = |part: &str| all.iter().position(|it| it.contains(part)).unwrap_or_else(|| panic!("{all:#?}"));
     assert!(row("sends set €10") < row("sends delete price"), "{all:#?}");
     assert!(row("sends delete price") < row("set €10 from W1 reaches Cache"), "{all:#?}");
+}
+
+#[test]
+fn time_runs_down_even_in_a_race() {
+    let diagram = story(&scene("paxos", "duel", 400), &Highlights::default());
+    let sends = diagram.rows.iter().filter(|row| matches!(row, Row::Arrows(_)));
+    let times: Vec<_> = sends.filter_map(Row::instants).map(|(first, _)| first.at).collect();
+    assert!(times.len() > 20 && times.is_sorted(), "{times:?}");
+}
+
+#[test]
+fn a_message_that_is_still_held_up_reaches_below_what_its_receiver_has_done_since() {
+    let all = words(&story(&scene("quorum", "partial-write", 940), &Highlights::default()));
+    let row = |part: &str| all.iter().position(|it| it.contains(part)).unwrap_or_else(|| panic!("{all:#?}"));
+    assert!(row("Read: x = 1") < row("x = 2 from Server 1 still hasn't reached Server 2"), "{all:#?}");
 }
 
 #[test]

@@ -144,8 +144,9 @@ fn gather(trace: &Trace, first: u64, last: u64) -> (Vec<Facts<'_>>, SortedSet<Me
         let was_failing = failing.remove(&way).is_some();
         if matches!(message.fate, DeliveryStatus::Lost(_)) {
             failing.insert(way, ());
-            // A node can resend for as long as a fault lasts, which is routine unless the story mentions it.
-            if was_failing && all[nth(message.sent_by)].told.is_none() {
+            // A node can resend for as long as a fault lasts, which is routine unless it is told or answers news.
+            let sending = all[nth(message.sent_by)];
+            if was_failing && sending.told.is_none() && !sending.receives_news {
                 repeats.insert(message.name, ());
                 continue;
             }

@@ -2,7 +2,7 @@
 
 use super::causal::Highlighter;
 use super::layout::{HEADS_HEIGHT, Layout, heads, lanes_max};
-use super::rows::{Band, Row, time};
+use super::rows::{Band, Row};
 use super::{Diagram, NoteCache, Request};
 use crate::class::class;
 use crate::markup::{Element, Markup};
@@ -140,9 +140,7 @@ impl Diagram {
                 Row::Arrivals(_) | Row::Notes(_) => {}
             }
         }
-        let begins =
-            self.rows.iter().filter_map(Row::instants).map(|(first, _)| first).min().unwrap_or_default();
-        let text = t!("What came before {time} is left out", time = time(begins.at));
+        let text = t!("The start of the run is left out").to_owned();
         self.rows.insert(0, Row::Band(Band { messages, tears, ..Band::new(Some(When::default()), text) }));
     }
 }

@@ -94,7 +94,6 @@ impl Layout {
         let mut shown_time = String::new();
         for row in &diagram.rows {
             let Painted { mut shapes, height, line, starts, events } = painter.row(row);
-            // A level arrow can stand below a row that began after it, so the times can step back.
             if let Some(text) = time_of(row).filter(|text| columns.margin > 0.0 && *text != shown_time) {
                 paint::time(&mut shapes, &text, columns, line, height);
                 shown_time = text;

@@ -1,7 +1,7 @@
 //! Puts steps into rows, so that each lifeline keeps its true order.
 //!
-//! A level arrow is sent and received in one row, so it has to wait until both its lanes have got that far. If lanes
-//! wait for each other in a circle, the oldest of their arrows slants instead.
+//! A level arrow is sent and received in one row, so it has to wait until both its lanes have got that far. It slants
+//! instead if that would put it below a later row, or if it is the oldest of some arrows that wait in a circle.
 
 use super::rows::{Arrow, Row};
 use super::steps::{Script, Step};
@@ -12,6 +12,7 @@ pub fn into_rows(script: Script, lanes: usize) -> Vec<Row> {
     let Script { arrows, steps, near } = script;
     let mut order =
         Order { steps: &steps, arrows, near, queues: vec![VecDeque::new(); lanes], rows: Vec::new() };
+    order.slant_late_arrivals();
     // The first run finds out which arrows slant, so that in the second they can set off together with their equals.
     order.run();
     order.rows.clear();
@@ -32,6 +33,27 @@ struct Order<'a> {
 type Wait = (usize, Option<usize>);
 
 impl Order<'_> {
+    /// Slants each arrow whose receiver has a row between its sending and its arrival, so that time keeps running down.
+    fn slant_late_arrivals(&mut self) {
+        // For each lane, the earliest time at which a level arrow to it can have been sent.
+        let mut earliest: Vec<Micros> = vec![0; self.queues.len()];
+        for step in self.steps {
+            let (lane, at) = match step {
+                Step::Note(note) => (note.lane, note.when.at),
+                Step::Send(sent) => (self.arrows[sent[0]].from, self.arrows[sent[0]].sent.at),
+                Step::Receive(nth) => {
+                    let arrow = &mut self.arrows[*nth];
+                    arrow.is_slanted |= arrow.sent.at < earliest[arrow.to];
+                    let at = if arrow.is_slanted { arrow.ended.at } else { arrow.sent.at };
+                    // Replies that overtake each other by a little still share a row.
+                    (arrow.to, at.saturating_sub(self.near))
+                }
+                Step::Band(_) => continue,
+            };
+            earliest[lane] = earliest[lane].max(at);
+        }
+    }
+
     fn run(&mut self) {
         // The number of bands above the start of each arrow.
         let mut sections = vec![0; self.arrows.len()];

@@ -92,7 +92,9 @@ impl Row {
         }
         match self {
             Row::Arrows(arrows) => span(arrows.iter().map(|arrow| arrow.sent)),
-            Row::Arrivals(arrows) => span(arrows.iter().map(|arrow| arrow.ended)),
+            Row::Arrivals(arrows) => {
+                span(arrows.iter().filter(|it| it.end != End::Open).map(|arrow| arrow.ended))
+            }
             Row::Notes(notes) => span(notes.iter().map(|note| note.when)),
             Row::Band(band) => band.when.zip(band.when),
         }
@@ -114,8 +116,7 @@ impl Row {
             }
             Row::Band(band) => return band.text.clone(),
         };
-        let at = self.instants().map_or(0, |(first, _)| first.at);
-        format!("{}: {}", time(at), sentences.join("; "))
+        self.instants().map_or_default(|(first, _)| time(first.at) + ": ") + &sentences.join("; ")
     }
 }
 
@@ -135,9 +136,9 @@ pub(super) fn arrival(arrow: &Arrow, lanes: &[Lane]) -> String {
     let label = &arrow.label;
     let from = &lanes[arrow.from].title;
     let to = &lanes[arrow.to].title;
-    if arrow.end == End::Arrived {
-        t!("{label} from {from} reaches {to} only now", label, from, to)
-    } else {
-        t!("{label} from {from} to {to} is lost only now", label, from, to)
+    match arrow.end {
+        End::Arrived => t!("{label} from {from} reaches {to} only now", label, from, to),
+        End::Lost(_) => t!("{label} from {from} to {to} is lost only now", label, from, to),
+        End::Open => t!("{label} from {from} still hasn't reached {to}", label, from, to),
     }
 }

@@ -1,7 +1,7 @@
 //! The rows that go across all lanes: changes to the network or the settings, violations, folds, and what has been left out.
 
 use super::{Step, Timed, Writer};
-use crate::diagram::rows::{Arrow, Band, time};
+use crate::diagram::rows::{Arrow, Band, End, time};
 use netsplit_engine::controls::describe_violation;
 use netsplit_engine::player::describe_input;
 use netsplit_sim::{Cut, DeliveryStatus, Input, MS, MessageRecord, MessageRole, Micros, Tone, Verdict, When};
@@ -155,13 +155,11 @@ pub fn with_folds(writer: &Writer, arrows: &[Arrow], all: Vec<Timed>) -> Vec<Ste
     let since = latest.unwrap_or(When { at: excerpt.request.from, events: 0 });
     let has_traffic = routine.last().is_some_and(|it| it.sent_by > since.events);
     steps.extend((has_traffic && end.at >= since.at + long).then(|| fold(since, end)));
+    let is_open = |nth: &usize| arrows[*nth].end == End::Open && arrows[*nth].is_slanted;
+    steps.extend((0..arrows.len()).filter(is_open).map(Step::Receive));
 
     if unfolded > 0 {
-        let text = tn!(
-            unfolded,
-            "{n} routine message between these rows isn't drawn",
-            "{n} routine messages between these rows aren't drawn"
-        );
+        let text = tn!(unfolded, "{n} routine message isn't drawn", "{n} routine messages aren't drawn");
         steps.push(Step::Band(Band { messages: unfolded, folded: 0..u64::MAX, ..Band::new(None, text) }));
     }
     steps.extend(without_lanes(writer, &elsewhere).map(Step::Band));

@@ -48,6 +48,8 @@ struct Writer<'a> {
     offstage: Vec<usize>,
     /// A message that takes longer than this has been held up, in µs.
     usual_delay: Micros,
+    /// The number of each lane's last event.
+    last_events: Vec<u64>,
 }
 
 pub fn write(player: &Player, excerpt: &Excerpt, lanes: &[Lane], notes: &mut NoteCache) -> Script {
@@ -62,7 +64,10 @@ pub fn write(player: &Player, excerpt: &Excerpt, lanes: &[Lane], notes: &mut Not
     let network = player.world().network_config();
     let near = 2 * network.delay_max.saturating_sub(network.delay_min) + network.delay_max / 4;
     let usual_delay = 2 * network.delay_max;
-    let writer = Writer { player, excerpt, lanes, clocks, offstage, usual_delay };
+    let last_of =
+        |lane: &Lane| excerpt.events().filter(|(_, it)| it.node == lane.node).last().map_or(0, |(n, _)| n);
+    let last_events = lanes.iter().map(last_of).collect();
+    let writer = Writer { player, excerpt, lanes, clocks, offstage, usual_delay, last_events };
 
     let arrows: Vec<Arrow> = excerpt.messages().filter_map(|(number, it)| writer.arrow(number, it)).collect();
     notes.prepare(player, excerpt);
@@ -121,6 +126,10 @@ impl Writer<'_> {
             }
             _ => (End::Open, request.edge),
         };
+        // Drawn level, a message that was held up would seem to have been sent late, or to have arrived early.
+        let is_held_up =
+            !matches!(end, End::Lost(_)) && ended.at - message.sent > self.usual_delay && !message.is_held();
+        let is_passed = message.is_held() && end == End::Open && self.last_events[to] > message.sent_by;
         let label = if request.light.hides_labels { "" } else { &message.label };
         Some(Arrow {
             number,
@@ -132,8 +141,7 @@ impl Writer<'_> {
             sent: When { at: message.sent, events: message.sent_by },
             ended,
             end,
-            // Drawn level, a message that was held up would seem to have been sent late.
-            is_slanted: end == End::Arrived && ended.at - message.sent > self.usual_delay,
+            is_slanted: is_held_up || is_passed,
         })
     }
 
