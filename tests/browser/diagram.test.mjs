@@ -51,9 +51,10 @@ pageTest("the rows are a list, and each leads to its instant", { route: "#/two-p
   const at = Number.parseFloat(await row.getAttribute("aria-label"));
   await row.click({ position: { x: 4, y: 4 } });
   await eventually("it is the present row", async () => (await row.getAttribute("aria-current")) === "true");
-  assert.equal(Math.floor((await state(page)).time), at);
+  const { time } = await state(page);
+  assert.ok(time >= at && time < at + 5, `both requests have left, and neither has arrived at ${time} ms`);
   await diagram.press("ArrowDown");
-  await eventually("the next row", async () => (await state(page)).time > at);
+  await eventually("the next row", async () => (await state(page)).time > time);
 });
 
 pageTest("routine messages unfold, and fold again", { route: "#/raft?seed=42&rate=0" }, async ({ page }) => {
@@ -83,7 +84,7 @@ pageTest("by hand, an open arrow can be delivered", { route: "#/clocks?by_hand=o
   const handles = diagram.locator("[data-handle]");
   await handles.first().dragTo(handles.last());
   const waiting = diagram.getByRole("listitem", { name: /hasn't arrived yet/ });
-  await waiting.locator("[data-arrow] text").click();
+  await waiting.locator("[data-arrow] rect").click();
   await button(page, "Deliver it").first().click();
   await waiting.waitFor({ state: "detached" });
   await diagram.getByRole("listitem", { name: /A sends .* to C$/ }).waitFor();
