@@ -39,7 +39,7 @@ pageTest("dragging messages from A to B to C gives the vector clocks [1,0,0], [1
   await seek(page, 20);
   await openDiagram(page);
   await drag(page, node(page, "A"), node(page, "B"));
-  await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
+  await eventually("a message to B", async () => (await messages(page).first().getAttribute("data-to")) === "B");
   await seek(page, 60);
   await drag(page, node(page, "B"), node(page, "C"));
   await seek(page, 100);
@@ -67,7 +67,7 @@ if (THOROUGH)
     async ({ page }) => {
       await seek(page, 20);
       await swipe(page, node(page, "A"), node(page, "B"));
-      await eventually("a message to B", async () => (await messages(page).getAttribute("data-to")) === "B");
+      await eventually("a message to B", async () => (await messages(page).first().getAttribute("data-to")) === "B");
       await seek(page, 60);
       await swipe(page, node(page, "B"), node(page, "C"));
       await seek(page, 100);
@@ -144,7 +144,7 @@ pageTest("dragging between lanes of the diagram sends a message", { route: QUIET
   await handles.first().waitFor({ state: "attached" });
   assert.equal(await handles.count(), 3);
   await drag(page, handles.nth(0), handles.nth(2));
-  await eventually("a message from A to C", async () => (await messages(page).getAttribute("data-to")) === "C");
+  await eventually("a message from A to C", async () => (await messages(page).first().getAttribute("data-to")) === "C");
   assert.equal((await state(page)).time, 50);
 });
 

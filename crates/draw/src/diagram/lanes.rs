@@ -40,7 +40,7 @@ pub fn choose(player: &Player, excerpt: &Excerpt) -> Vec<Lane> {
         .take(request.lanes_max)
         .collect();
     // Before anything has happened, the lanes show who is there.
-    if nodes.iter().any(|node| weights[node.index()] > 0) {
+    if nodes.iter().any(|node| weights[node.index()] > 0 && Some(*node) != request.focus) {
         nodes.retain(|node| weights[node.index()] > 0);
     }
     // Clients stand on the outside, where a partition can take them along with their servers.
@@ -77,7 +77,7 @@ fn weights(excerpt: &Excerpt, count: usize, can_have_lane: &dyn Fn(NodeId) -> bo
     for node in links.iter().filter(|ends| ends.contains(&focus)).flatten() {
         weights[node.index()] += PARTNER;
     }
-    if excerpt.request.focus.is_some() && weights.iter().any(|weight| *weight > 0) {
+    if excerpt.request.focus.is_some() {
         weights[focus.index()] = u64::MAX;
     }
     weights
