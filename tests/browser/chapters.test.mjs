@@ -10,7 +10,7 @@ pageTest("a chapter opens from the home page, plays its figure, and prints the s
   await page.getByRole("heading", { name: "Why it works" }).waitFor();
   assert.equal(await page.getByText("noch nicht ins Deutsche").isVisible(), false);
   await figure(page).scrollIntoViewIfNeeded();
-  await figure(page).locator("[data-node]").first().waitFor();
+  await figure(page).locator("[data-row]").first().waitFor();
   const shown = () => Promise.all(["> netsplit-lab", "> svg"].map((part) => figure(page).locator(part).isVisible()));
   assert.deepEqual(await shown(), [true, false]);
   assert.deepEqual(await axe(page, { exclude: ["netsplit-lab"] }), []);

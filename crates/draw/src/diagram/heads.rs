@@ -1,7 +1,7 @@
 //! Draws the heads of the lanes, each with its node's name and present role.
 
 use super::Lane;
-use super::layout::Columns;
+use super::columns::Columns;
 use crate::stage::primitives::geometry::{Point, Rect};
 use crate::stage::primitives::icons;
 use crate::stage::primitives::measures::{GAP, HAIR, PADDING};

@@ -6,7 +6,6 @@ use crate::stage::content::look::Highlights;
 use netsplit_engine::player::Player;
 use netsplit_sim::Micros;
 use netsplit_text::t;
-use std::fmt::Write;
 
 /// Mermaid has no width to keep to, but nobody can read more lanes than this.
 const LANES_MAX: usize = 16;
@@ -64,6 +63,10 @@ fn message(arrow: &Arrow) -> String {
     format!("p{}{line}{head}p{}: {}", arrow.from + 1, arrow.to + 1, escaped(&label))
 }
 
+fn entity(letter: char) -> String {
+    format!("#{};", u32::from(letter))
+}
+
 /// Writes every character that Mermaid, HTML or Markdown could read as markup as an entity.
 fn escaped(text: &str) -> String {
     let mut out = String::new();
@@ -76,9 +79,9 @@ fn escaped(text: &str) -> String {
             {
                 out.push(letter);
             }
-            _ => drop(write!(out, "#{};", u32::from(letter))),
+            _ => out += &entity(letter),
         }
     }
     // Mermaid needs some text after a colon.
-    if out.trim().is_empty() { "#160;".to_owned() } else { out }
+    if out.trim().is_empty() { entity('\u{a0}') } else { out }
 }

@@ -5,6 +5,7 @@
 //! into [`rows`], and [`layout`] or [`mermaid`] draws those.
 
 pub mod causal;
+mod columns;
 mod excerpt;
 pub mod figure;
 pub mod find;

@@ -1,7 +1,7 @@
 //! Draws one row of the diagram. Words stand on an opaque ground, so that lines pass beneath them.
 
 use super::causal::{Emphasis, Highlighter};
-use super::layout::Columns;
+use super::columns::Columns;
 use super::rows::{Arrow, Band, End, Note, Row};
 use crate::class::class;
 use crate::numbers::px;

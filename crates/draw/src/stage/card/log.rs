@@ -29,9 +29,8 @@ const MANY_TERMS: usize = 4;
 const TERM_SHARE_MAX: f64 = 0.6;
 /// The height that its indices add to a log. They also reach into the padding above it.
 pub const NUMBERS: f64 = 11.0;
-/// The height of a mark's name, and how far it reaches below its card.
+/// The height of a mark's name.
 const PILL: f64 = 16.0;
-pub const OVERHANG: f64 = PILL + HAIR;
 
 /// What the logs of a picture have in common.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
@@ -209,6 +208,12 @@ pub fn attributes(cell: &Cell, index: u64, name: &str) -> Vec<(&'static str, Str
     vec![("data-cell", name.to_owned()), ("data-index", index.to_string()), ("data-committed", committed)]
 }
 
+/// Returns how far the name of a mark reaches below its card. Where room is short it lies on the edge, unless it would
+/// cover a clock there.
+pub fn overhang(detail: Detail, has_clock: bool) -> f64 {
+    if detail == Detail::Full || has_clock { PILL + HAIR } else { PILL / 2.0 }
+}
+
 /// Draws a line between two cells, with its name on a pill below the card if its room goes that far.
 fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
     let Some(before) = (mark.after + 1).checked_sub(window.first).filter(|nth| *nth <= window.slots) else {
@@ -217,7 +222,7 @@ fn mark(out: &mut CardDrawing, mark: &LogMark, window: &LogWindow) {
     let x = window.rect.at.x + before as f64 * window.step - GAP / 2.0;
     let top = window.rect.at.y - GAP;
     let bottom = window.rect.bottom() + GAP;
-    let pill_bottom = out.body.height + OVERHANG;
+    let pill_bottom = out.body.height + overhang(out.detail, out.clock.height > 0.0);
     if mark.label.is_empty() || out.body.at.y + pill_bottom > out.room.bottom() + 0.5 {
         out.contents.line(Point::new(x, top), Point::new(x, bottom), (Kind::LogMark, ""));
         return;

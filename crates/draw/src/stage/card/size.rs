@@ -350,7 +350,7 @@ impl CardSize {
         let height = height.max(self.least_height);
         let lane = if detail.shows_subject() { self.lane(widen) } else { 0.0 };
         let has_mark = self.has_named_mark && detail < Detail::Line;
-        let mark = if has_mark { log::OVERHANG } else { 0.0 };
+        let mark = if has_mark { log::overhang(detail, clock > 0.0) } else { 0.0 };
         let room = Rect::around(middle, lane + width, height + mark + footer);
         let body = Rect::new(room.at.x + lane, room.at.y, width, height);
         Spot { room, body, core: box_core(room, body), is_shown: true }
