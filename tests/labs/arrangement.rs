@@ -92,7 +92,8 @@ fn assert_one_picture(author: &Player, staging: &Staging, sides: &[NodeSet]) {
     let slides =
         SlideMaker::new(lesson, &Figure::default(), PROJECTOR).expect("it has been played").advance();
     assert!(places(&seen).len() >= editor.shown().count());
-    assert_eq!(places(&slides[0].1.svg), places(&seen), "the pictures:\n{text}");
+    // A slide's first place is that of its whole picture.
+    assert_eq!(places(&slides[0].1.svg)[1..], places(&seen), "the pictures:\n{text}");
 }
 
 pub fn every_output_of_a_random_example_shows_the_editors_picture(lab: &'static Lab) {

@@ -40,7 +40,7 @@ fn text(diagram: &Diagram) -> String {
             Row::Arrows(arrows) => lines.extend(arrows.iter().map(message)),
             // Mermaid draws every arrow level.
             Row::Arrivals(arrows) => {
-                lines.extend(arrows.iter().map(|it| note(it.to, it.to, &arrival(it, lanes))))
+                lines.extend(arrows.iter().map(|it| note(it.to, it.to, &arrival(it, lanes))));
             }
             Row::Notes(notes) => {
                 let worded = notes.iter().filter(|it| !it.text.is_empty());

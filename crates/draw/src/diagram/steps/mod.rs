@@ -107,9 +107,10 @@ impl Writer<'_> {
     }
 
     /// Appends an event's clock to some words, unless they have it already.
-    fn with_clock(&self, words: String, event: &EventRecord) -> String {
-        let clock = relation::label(event, self.clocks, &self.offstage).filter(|it| !words.contains(it));
-        clock.map_or(words.clone(), |clock| format!("{words} {clock}").trim_start().to_owned())
+    fn with_clock(&self, words: &str, event: &EventRecord) -> String {
+        let clock =
+            relation::label(event, self.clocks, &self.offstage).filter(|it| !words.contains(it.as_str()));
+        clock.map_or(words.to_owned(), |clock| format!("{words} {clock}").trim_start().to_owned())
     }
 
     fn arrow(&self, number: u64, message: &MessageRecord) -> Option<Arrow> {
@@ -135,7 +136,7 @@ impl Writer<'_> {
             number,
             from,
             to,
-            label: self.with_clock(self.player.names().with_titles(label), trace.event(message.sent_by)?),
+            label: self.with_clock(&self.player.names().with_titles(label), trace.event(message.sent_by)?),
             tone: message.style.tone,
             is_reply: message.style.form != MessageRole::Request,
             sent: When { at: message.sent, events: message.sent_by },
@@ -165,7 +166,7 @@ impl Writer<'_> {
             let (mut text, tone) = notes.note(self.player, self.excerpt, n, is_explained);
             // The arrows that an event sends carry its clock.
             if sent.is_empty() || !text.is_empty() {
-                text = self.with_clock(text, event);
+                text = self.with_clock(&text, event);
             }
             let is_restart = event.kind == EventKind::Start && !is_boot(event);
             let is_unseen = sent.is_empty() && received.is_none() && !is_given;
@@ -217,11 +218,11 @@ impl Writer<'_> {
             let when = record.when;
             match record.input {
                 Input::Resume(node) => {
-                    add(node, when, t!("resumes").to_owned(), Tone::Good, Some(Health::Up))
+                    add(node, when, t!("resumes").to_owned(), Tone::Good, Some(Health::Up));
                 }
                 Input::Unstall(node) => add(node, when, words(), Tone::Good, Some(Health::Up)),
                 Input::Wipe(node) | Input::Stall(node) | Input::Skew { node, .. } => {
-                    add(node, when, words(), Tone::Bad, None)
+                    add(node, when, words(), Tone::Bad, None);
                 }
                 Input::Byzantine(node, _) => add(node, when, words(), Tone::Byzantine, None),
                 _ => {}

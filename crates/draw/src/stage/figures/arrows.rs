@@ -48,7 +48,7 @@ pub fn draw(out: &mut Shapes, space: &mut Space, arrows: &[LabelledArrow], layou
             // Two cards that have told each other the same share one line and one label.
             (_, Some(back)) if back.label == *label && from > to => line(out, &route, told),
             (_, Some(back)) if back.label != *label => {
-                routes.push((keeping_right(route, told, layout), told))
+                routes.push((keeping_right(route, told, layout), told));
             }
             _ => routes.push((route, told)),
         }
