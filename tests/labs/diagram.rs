@@ -59,7 +59,9 @@ fn assert_true_order(diagram: &Diagram, player: &Player, place: &str) {
             Row::Arrivals(arrows) => {
                 for arrow in arrows {
                     assert!(slanting.remove(&arrow.number), "{place}: {arrow:?} ends above its start");
-                    arrival(arrow).into_iter().for_each(|n| pass(arrow.to, n, Phase::Receive));
+                    if let Some(n) = arrival(arrow) {
+                        pass(arrow.to, n, Phase::Receive);
+                    }
                 }
             }
             Row::Notes(notes) => {
