@@ -1,7 +1,7 @@
 //! The message diagram: a lifeline for each node, and labelled arrows between them. Time runs down, in rows, and isn't
 //! to scale.
 //!
-//! An [`excerpt`] of the trace is divided into [`steps`], which get their [`notes`] from the cards. [`order`] puts them
+//! An `excerpt` of the trace is divided into `steps`, which get their `notes` from the cards. `order` puts them
 //! into [`rows`], and [`layout`] or [`mermaid`] draws those.
 
 pub mod causal;
