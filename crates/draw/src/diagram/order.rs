@@ -202,7 +202,7 @@ impl Order<'_> {
         }
     }
 
-    /// Whether an arrow is another copy of the last row's broadcast, or another of its equal replies.
+    /// Whether an arrow belongs to the last row's broadcast, or is the same reply as those in that row.
     fn can_share_label(&self, arrow: &Arrow) -> bool {
         let Some(Row::Arrows(others)) = self.rows.last() else { return false };
         let first = &others[0];

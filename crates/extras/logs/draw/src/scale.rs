@@ -10,7 +10,7 @@ pub const BOTTOM: f64 = 30.0;
 /// The visible part of the diagram.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Window {
-    /// The time at the left edge, in µs.
+    /// The earliest time in view, in µs.
     pub left: f64,
     /// Pixels per µs.
     pub scale: f64,
