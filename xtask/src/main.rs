@@ -79,6 +79,13 @@ pub enum Failure {
     Step(String),
 }
 
+impl std::fmt::Display for Failure {
+    fn fmt(&self, out: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        let (Self::Usage(message) | Self::Step(message)) = self;
+        out.write_str(message)
+    }
+}
+
 pub type Outcome<T = ()> = Result<T, Failure>;
 
 /// Returns the error for a failed step, for use with `map_err` and `?`.

@@ -1,6 +1,6 @@
 //! Runs other programs and reports each step.
 
-use crate::{Outcome, failed};
+use crate::{Failure, Outcome, failed};
 use std::collections::BTreeMap;
 use std::ffi::OsStr;
 use std::io::{BufRead, BufReader};
@@ -110,6 +110,13 @@ fn timed(
     Ok(())
 }
 
+/// Succeeds if all steps did, and otherwise lists those that failed.
+pub fn all_of(outcomes: impl IntoIterator<Item = Outcome>) -> Outcome {
+    let failures = outcomes.into_iter().filter_map(Result::err);
+    let messages: Vec<String> = failures.map(|failure| failure.to_string()).collect();
+    if messages.is_empty() { Ok(()) } else { failed(messages.join("\n")) }
+}
+
 /// Runs two jobs at the same time, and returns the second one's result if both succeed.
 pub fn in_parallel<A: Send, B>(
     first: impl FnOnce() -> Outcome<A> + Send,
@@ -118,7 +125,10 @@ pub fn in_parallel<A: Send, B>(
     std::thread::scope(|scope| {
         let first = scope.spawn(first);
         let second = second();
-        first.join().expect("a job returns its failure instead of panicking").and(second)
+        match (first.join().expect("a job returns its failure instead of panicking"), second) {
+            (Err(first), Err(second)) => Err(Failure::Step(format!("{first}\n{second}"))),
+            (first, second) => first.and(second),
+        }
     })
 }
 

@@ -7,7 +7,7 @@
 
 use crate::browsers::Browsers;
 use crate::page::{self, Profile};
-use crate::run::{cargo, command, in_parallel, root, step, step_with_last_line, timings};
+use crate::run::{all_of, cargo, command, in_parallel, root, step, step_with_last_line, timings};
 use crate::{Failure, Outcome, tools, web};
 use std::process::Command;
 use std::time::{Instant, UNIX_EPOCH};
@@ -126,27 +126,44 @@ fn native_tests_of_extras() -> Outcome {
 }
 
 /// Runs every test. Those in the browsers come last, because some of them need the command line with its extras.
+/// This takes hours, so a part that fails doesn't stop the others.
 fn thorough_tier() -> Outcome<String> {
-    quick_tier()?;
-    in_parallel(|| lints().and_then(|()| slow_tests()), build_pages)?;
-    native_tests_of_extras()?;
-    let summary = step_with_last_line("browser tests", with_go(browser_tests(Browsers::All)?)?)?;
-    weekly_checks()?;
+    let mut summary = String::new();
+    all_of([
+        quick_tier().map(drop),
+        in_parallel(|| all_of([lints(), slow_tests()]), build_pages),
+        native_tests_of_extras(),
+        all_browser_tests().map(|last_line| summary = last_line),
+        second_opinion(),
+        lints_of_each_feature(),
+        raft_rs(),
+        docs(),
+    ])?;
     Ok(summary)
 }
 
-fn weekly_checks() -> Outcome {
-    let second_opinion = ["--features=second-opinion", "--test=stateright", "--test=automerge"];
-    step("second opinion", test_everything(&second_opinion)?)?;
+fn all_browser_tests() -> Outcome<String> {
+    step_with_last_line("browser tests", with_go(browser_tests(Browsers::All)?)?)
+}
+
+fn second_opinion() -> Outcome {
+    let options = ["--features=second-opinion", "--test=stateright", "--test=automerge"];
+    step("second opinion", test_everything(&options)?)
+}
+
+fn lints_of_each_feature() -> Outcome {
     rust_lints("without the extras", "")?;
     step("lints with all features", clippy(&["--workspace", "--all-targets", "--all-features"]))?;
     for extra in ["logs", "playground", "practice", "programs", "raster"] {
         rust_lints(&format!("with only {extra}"), extra)?;
     }
+    Ok(())
+}
+
+fn raft_rs() -> Outcome {
     step("format of examples/raft-rs", cargo(&["fmt", "--check", RAFT_RS]))?;
     // Not `--locked`: the example's lock file also lists our crates' dependencies, and must follow them.
-    step("TiKV's Raft", cargo(&["test", RAFT_RS]))?;
-    docs()
+    step("TiKV's Raft", cargo(&["test", RAFT_RS]))
 }
 
 /// Starts xtask again, so that every step inherits the `THOROUGH` environment variable.
