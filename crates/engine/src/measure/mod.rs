@@ -132,9 +132,7 @@ impl Measure {
         let requests = operations().count() as u64;
         match self.source {
             Source::Messages => Reading::Count(run.world.message_count()),
-            Source::Milestone(milestone, start) => {
-                Reading::Count(run.times_of(milestone).filter(|at| *at >= start).count() as u64)
-            }
+            Source::Milestone(milestone, start) => run.count_of(milestone, start),
             Source::Own(source) => self.read_own(source, run),
             _ if requests == 0 => Reading::Nothing,
             Source::Failed => Reading::Count(operations().filter(|it| has_failed(it)).count() as u64),
@@ -147,7 +145,7 @@ impl Measure {
 
     fn read_own(&self, source: MeasureSource, run: Evidence) -> Reading {
         match source {
-            MeasureSource::Count(milestone) => Reading::Count(run.times_of(milestone).count() as u64),
+            MeasureSource::Count(milestone) => run.count_of(milestone, 0),
             MeasureSource::Time(milestone) => {
                 run.times_of(milestone).next().map_or(Reading::Never, Reading::Time)
             }
@@ -171,6 +169,10 @@ impl Evidence<'_> {
 
     fn times_of(&self, milestone: &str) -> impl Iterator<Item = Micros> {
         self.lines_of(milestone).map(|it| it.when.at)
+    }
+
+    fn count_of(&self, milestone: &str, start: Micros) -> Reading {
+        Reading::Count(self.times_of(milestone).filter(|at| *at >= start).count() as u64)
     }
 
     /// Measures from the latest fault before the milestone, since an earlier one might have been harmless.
