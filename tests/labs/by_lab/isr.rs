@@ -23,7 +23,7 @@ fn in_sync_replicas_on_both_sides_are_marked_on_both_or_on_neither() {
     for height in (360..=520).step_by(20) {
         let layout = layout(&player, (390.0, f64::from(height)));
         let texts = texts(&draw(&player, &layout, &Highlights::default()));
-        let labels = texts.iter().filter(|(text, _)| text == "In-sync replicas").count();
+        let labels = texts.iter().filter(|(text, _)| text == "In-sync replicas (ISR)").count();
         assert_ne!(labels, 1, "at a height of {height} px");
     }
 }

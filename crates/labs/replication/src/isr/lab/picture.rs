@@ -64,7 +64,7 @@ fn arrange(picture: &mut Picture, world: &World) {
     let in_sync = picture.add_group(Group {
         tone: Some(Tone::Good),
         members: Some(partition(world).isr.iter().collect()),
-        ..Group::new(t!("In-sync replicas"))
+        ..Group::new(t!("In-sync replicas (ISR)"))
     });
     let axis = picture.add_figure(Figure::LogAxis { name: t!("offset").to_owned(), first: 0 });
 

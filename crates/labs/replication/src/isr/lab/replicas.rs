@@ -84,7 +84,7 @@ impl Leadership {
             shortage(world, count)
         } else if !self.silent(world).is_empty() && config.wait_for_isr {
             Some(t!(
-                "Without the controller, {leader} can't drop silent followers from the ISR.",
+                "Without the controller, {leader} still counts silent followers as in sync.",
                 leader = world.title(self.leader)
             ))
         } else {
