@@ -12,8 +12,8 @@ use std::collections::{BTreeMap, VecDeque};
 
 /// The bot's requests a second.
 pub const GREED: u64 = 150;
-/// How many results a client remembers.
-const RECENT: usize = 10;
+/// How many results a client remembers. The average of fewer waits would jump about.
+const RECENT: usize = 40;
 /// The customer numbers of Ann and of the bot. The crowd has those in between.
 const ANNS_NUMBER: u16 = 0;
 pub const BOTS_NUMBER: u16 = CUSTOMERS - 1;

@@ -19,6 +19,8 @@ const WIDTH: u16 = 124;
 const SLOW: Micros = 1_000 * MS;
 /// A shorter queue comes and goes too quickly to be read.
 const NOTICEABLE: usize = 4;
+/// A crowd counts the failures among this many of its latest requests.
+const LATEST: usize = 10;
 /// The number of tasks at which the queue's bar is full.
 const TASKS_SHOWN: u64 = 40;
 
@@ -176,7 +178,7 @@ fn bots_bucket(world: &World) -> Option<Gauge> {
         Some(WebApp::Balancer(balancer)) => balancer.bucket_of(BOTS_NUMBER).tokens(),
         _ => return Some(Gauge::default()),
     };
-    let label = tn!(tokens, "{n} token", "{n} tokens");
+    let label = tn!(tokens, "bot: {n} token", "bot: {n} tokens");
     Some(Gauge { label, legend: "tokens", ..share(tokens, BURST) })
 }
 
@@ -191,15 +193,19 @@ fn servers_in_use(world: &World) -> String {
 
 fn crowd_bubble(world: &World, node: NodeId) -> Option<Bubble> {
     let Some(WebApp::Client(client)) = world.node(node).state else { return None };
-    let all = client.recent.len() as u64;
-    let failed = client.recent.iter().filter(|wait| wait.is_none()).count();
-    let wait = client.recent.iter().flatten().sum::<Micros>().checked_div(all)?;
+    let all = client.recent.len().min(LATEST);
+    if all == 0 {
+        return None;
+    }
+    let failed = client.recent.iter().take(all).filter(|wait| wait.is_none()).count();
     let is_silent = world.node(ENTRANCE).state.is_none();
     Some(match () {
         () if is_silent => Bubble::bad(t!("no reply")),
         () if failed > 0 => Bubble::bad(t!("{failed} of the last {all} failed", failed, all)),
         () if node != USERS => Bubble::new(t!("no recent errors")),
         () => {
+            let waits = || client.recent.iter().flatten();
+            let wait = waits().sum::<Micros>() / waits().count() as u64;
             let text = t!("average wait {time}", time = FormattedMs((wait + 5 * MS) / (10 * MS) * (10 * MS)));
             Bubble { text, is_bad: wait >= SLOW }
         }
