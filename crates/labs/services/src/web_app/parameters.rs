@@ -55,7 +55,7 @@ netsplit_sim::config! {
              is not used.";
         lag: u64 = 500_000, 50_000..=10_000_000, Unit::Ms, live, "Replication interval",
             "Time between two updates of a replica. A failover loses the orders since the last one.";
-        threads: u64 = 1, 1..=20, Unit::Count, live, "Worker's threads",
+        threads: u64 = 1, 1..=20, Unit::Count, live, "Threads for receipts",
             "How many receipts the worker makes at the same time. One thread makes five a second.";
         key: ShardKey = ShardKey::Customer, restart, "Shard key",
             "What decides which shard has a customer's orders. Nine in ten customers live in the same country.";
