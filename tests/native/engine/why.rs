@@ -130,6 +130,18 @@ fn a_planted_cause_is_found_among_harmless_actions() {
 }
 
 #[test]
+fn a_crash_that_stops_one_side_of_a_partition_is_named_beside_it() {
+    let mut run = Cluster::with_settings("multi-leader", &[("servers", 2)]);
+    let [n1, n2, c1] = run.nodes(["n1", "n2", "c1"]);
+    run.wait(200);
+    run.act(&run.cut_off(&[n1, c1]), 200);
+    run.act(&kill(n2), 1_000);
+    let answer = run.why(Question::Service).text();
+    assert!(answer.starts_with("Because you split the network."), "{answer}");
+    assert!(answer.contains("The disruption is worse because you killed America."), "{answer}");
+}
+
+#[test]
 fn a_partition_explains_the_status_and_the_waiting_client() {
     for seed in 0..20 {
         let mut run = Cluster::new("raft", seed);

@@ -101,6 +101,24 @@ pub async fn try_each_set(case: &Case, blame: &mut Blame) {
     }
 }
 
+/// Adds the faults that stop one side of a partition. The search passes over them if the partition alone leads to
+/// the same state, as it does where both sides accept writes and diverge.
+pub async fn add_faults_that_stop_a_side(case: &Case, blame: &mut Blame) {
+    let working_sides = |status: &Status| status.sides.iter().filter(|side| side.is_working).count();
+    let Some(outage) = &case.subject.outage else { return };
+    if blame.sets.is_empty() || working_sides(outage) == outage.sides.len() {
+        return;
+    }
+    let is_milder = |it: &Status| it.headline != outage.headline && working_sides(it) > working_sides(outage);
+    let named = blame.named();
+    for fault in case.present_faults().into_iter().filter(|fault| !named.contains(fault)) {
+        if replay::without(case, &[fault], fault).await.status.as_ref().is_some_and(is_milder) {
+            blame.aggravating.push(fault);
+        }
+    }
+    blame.aggravating.sort_unstable();
+}
+
 /// The answer says what happens with none of the causes. So far, the replays have kept the repairs among them, which
 /// matters if such a repair also ends another fault, as one heal ends two partitions.
 pub async fn leave_out_shared_repairs(case: &Case, blame: &mut Blame) {

@@ -99,6 +99,7 @@ async fn answer(case: Case, bug: Option<Bug>) -> Answer {
         None => blame::find(&case).await,
     };
     blame::try_each_set(&case, &mut blame).await;
+    blame::add_faults_that_stop_a_side(&case, &mut blame).await;
     blame::leave_out_shared_repairs(&case, &mut blame).await;
     let inputs = |set: &Vec<usize>| set.iter().flat_map(|action| case.actions[*action].inputs()).collect();
     let is_comparable = !blame.sets.is_empty() && !blame.left_out.is_empty();
