@@ -140,15 +140,17 @@ pageTest("the clock dialog sets an offset and rejects a value that is not a numb
   assert.equal((await state(page)).running, false);
 });
 
-if (THOROUGH)
-  pageTest("switching a rule off points to the search", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
-    const hint = page.getByText("No guarantee has been violated yet.");
-    const rule = page.getByRole("switch", { name: "One vote per term" });
-    await rule.uncheck();
-    await hint.waitFor();
-    await rule.check();
-    await hint.waitFor({ state: "detached" });
-  });
+pageTest("switching a rule off takes the ticks away, and points to the search", { route: "#/raft?seed=42", still: true }, async ({ page }) => {
+  const hint = page.getByText("No guarantee has been violated yet.");
+  const rule = page.getByRole("switch", { name: "One vote per term" });
+  const checks = page.getByRole("region", { name: "Checks", exact: true });
+  await rule.uncheck();
+  await hint.waitFor();
+  assert.doesNotMatch(await checks.innerText(), /✔|What it guarantees/);
+  await rule.check();
+  await hint.waitFor({ state: "detached" });
+  assert.match(await checks.innerText(), /What it guarantees.*✔/s);
+});
 
 pageTest("turning to vector clocks puts the kill tool away, and explains their numbers", { route: "#/raft?seed=42" }, async ({ page }) => {
   await tool(page, "Kill");

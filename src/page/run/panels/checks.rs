@@ -23,10 +23,12 @@ pub fn status_symbol_and_css_class(standing: PropertyStatus) -> (&'static str, &
     }
 }
 
+const NO_GUARANTEE: (&str, &str) = ("○", "pending");
+
 /// A property that the settings give up gets no tick, because a tick reads as a guarantee.
 pub fn verdict_symbol_and_css_class(verdict: &Verdict) -> (&'static str, &'static str) {
     if holds_without_guarantee(verdict) {
-        ("○", "pending")
+        NO_GUARANTEE
     } else {
         status_symbol_and_css_class(verdict.standing)
     }
@@ -52,7 +54,9 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         "and {n} more, checked after every event",
         "and {n} more, checked after every event"
     );
-    let is_all_guaranteed = verdicts.iter().all(|verdict| verdict.given_up_by.is_empty());
+    let is_all_guaranteed = verdicts.iter().all(|verdict| verdict.given_up_by.is_empty())
+        && !is_a_rule_off(&player)
+        && player.world().broken_assumptions().is_empty();
     // A tick says that nothing is corrupted, which is also true of a system that has stopped.
     let heading = if is_all_guaranteed {
         t!("What it guarantees, even in an outage")
@@ -68,6 +72,10 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
             if !folded.is_empty() { { fold_view(more, false, list(folded, true)) } }
         </section>
     }
+}
+
+fn is_a_rule_off(player: &Player) -> bool {
+    player.lab().params().any(|param| param.rule && player.world().setting(param.key) == Some(0))
 }
 
 /// Says how the run has left the protocol's fault model, if it has. Some assumptions hold again after a repair.
@@ -104,7 +112,9 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
         PropertyStatus::Unknown => true,
         PropertyStatus::Violated => false,
     };
-    let (mark, class) = verdict_symbol_and_css_class(verdict);
+    // Few labs say which properties depend on a rule.
+    let is_in_doubt = verdict.standing == PropertyStatus::Holds && is_a_rule_off(player);
+    let (mark, class) = if is_in_doubt { NO_GUARANTEE } else { verdict_symbol_and_css_class(verdict) };
     let property = verdict.property;
     let (statement, source) = statement_and_source(tr(property.about));
     let (first, rest) = statement.split_at(statement.find(". ").map_or(statement.len(), |end| end + 1));
@@ -119,7 +129,7 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
             <p class="hint">
                 <span>{ property.label.text() }</span>
                 if let Some(source) = source { { " · " }{ source } }
-                <span class={if verdict.standing == PropertyStatus::Holds { "unseen" } else { class }}>{ " · " }{ status_in_words(verdict) }</span>
+                <span class={if verdict.standing == PropertyStatus::Holds && !is_in_doubt { "unseen" } else { class }}>{ " · " }{ status_in_words(verdict, is_in_doubt) }</span>
             </p>
             if let Some(text) = describe_given_up(verdict) { <p class="hint">{ text }</p> }
             { deadline(property.kind) }
@@ -135,8 +145,8 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
 }
 
 /// New work keeps moving a deadline, so *pending* would stay beside a property that has visibly been met.
-fn status_in_words(verdict: &Verdict) -> &'static str {
-    if verdict.standing == PropertyStatus::Pending {
+fn status_in_words(verdict: &Verdict, is_in_doubt: bool) -> &'static str {
+    if is_in_doubt || verdict.standing == PropertyStatus::Pending {
         t!("not violated so far")
     } else {
         describe_status(verdict)
