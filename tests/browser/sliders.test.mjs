@@ -75,3 +75,12 @@ hostTest("a figure's slider fits a phone, explains a stop that is ruled out, and
     .filter({ hasText: /`speed`.*longest-wait/ })
     .waitFor();
 });
+
+pageTest("dragging a lesson's own slider doesn't count as leaving the lesson", { route: "#/lesson/web-app?step=2" }, async ({ page }) => {
+  const load = slider(page, "Requests a second");
+  await resultsOf(page, 5);
+  await button(page, "Continue").waitFor();
+  await load.press("End");
+  await eventually("the slider has moved", async () => (await load.getAttribute("aria-valuetext")).startsWith("40"));
+  assert.equal(await button(page, "Back to the lesson").count(), 0);
+});

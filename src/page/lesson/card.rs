@@ -368,12 +368,14 @@ fn buttons(lesson: &LessonCardProps, dispatch: &Callback<Msg>) -> Html {
     };
     let onclick = dispatch.reform(|_: MouseEvent| Msg::Lesson(LessonAction::Continue));
     let finished = *lesson.guide.state() == State::Over && lesson.guide.next_section().is_none();
+    let has_left =
+        lesson.guide.is_on_own_branch(lesson.player) && !lesson.guide.is_trying_slider(lesson.player);
     let back = if matches!(
         lesson.guide.task_progress(),
         Some(TaskProgress::Trying | TaskProgress::Missed | TaskProgress::Forbidden(_))
     ) {
         button(t!("Try again"), "", LessonAction::RestartTask, false)
-    } else if lesson.guide.summary().is_empty() && lesson.guide.is_on_own_branch(lesson.player) {
+    } else if lesson.guide.summary().is_empty() && has_left {
         button(t!("Back to the lesson"), "", LessonAction::ReturnToLesson, false)
     } else {
         let is_at_start = lesson.guide.step() == 0 && lesson.guide.summary().is_empty();
