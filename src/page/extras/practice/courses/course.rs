@@ -10,7 +10,7 @@ use crate::platform;
 use netsplit_practice::course::{
     Activity, Assignment, Contents, Course, CourseAddress, FILE_BYTES_MAX, Source, Week,
 };
-use netsplit_text::{spoken, t};
+use netsplit_text::{spoken, t, tn};
 use std::rc::Rc;
 use yew::platform::spawn_local;
 use yew::prelude::*;
@@ -195,9 +195,9 @@ fn assignment_view(
             contents.lesson(&ids[0]).map(|lesson| t!("Lesson, {minutes} min", minutes = lesson.minutes))
         }
         Activity::Chapter => Some(t!("Chapter to read").to_owned()),
-        Activity::Challenge => {
-            contents.challenge(&ids[0]).map(|challenge| t!("Challenge, par {par}", par = challenge.par))
-        }
+        Activity::Challenge => contents.challenge(&ids[0]).map(|challenge| {
+            tn!(u64::from(challenge.par), "Challenge in {n} action", "Challenge in {n} actions")
+        }),
         Activity::Worksheet | Activity::Homework => {
             Some(ids.iter().filter_map(|id| contents.title(*activity, id)).collect::<Vec<_>>().join(" · "))
         }

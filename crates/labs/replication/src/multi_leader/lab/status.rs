@@ -27,7 +27,7 @@ pub const SERVICE: Service<MultiLeader> = Service {
 };
 
 fn reliance(kind: Kind, _: &Config) -> Option<&'static str> {
-    matches!(kind, Kind::Leader).then(|| t!("Any one leader would do."))
+    matches!(kind, Kind::Leader).then(|| t!("A client needs to reach one leader."))
 }
 
 fn needs(world: &World) -> Vec<Need> {
