@@ -1,4 +1,4 @@
-import { THOROUGH, assert, pageTest } from "./support/lib.mjs";
+import { assert, pageTest } from "./support/lib.mjs";
 import {
   choose,
   another,
