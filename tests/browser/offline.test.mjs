@@ -127,7 +127,7 @@ if (THOROUGH)
       await page.keyboard.press("Enter");
       await page.locator('[data-href="chapters/paxos.html#why-it-works"]').click();
       await page.locator("#figure-1").scrollIntoViewIfNeeded();
-      await page.locator("#figure-1 netsplit-lab [data-node]").first().waitFor();
+      await button(page.locator("#figure-1"), "Why?").first().waitFor();
       assert.ok(await page.evaluate(async () => (await document.fonts.load('1em "Netsplit Inter"')).length > 0));
     },
   );
