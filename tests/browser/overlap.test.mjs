@@ -13,14 +13,19 @@ const FRAMES_PER_PHASE = 34;
 // The cards pass each other on their way to their sides.
 const GLIDING_FRAMES = 5;
 
+const places = () => [...document.querySelectorAll("[data-stage] .seat")].map((seat) => seat.getAttribute("transform")).join();
+
 async function watch(page) {
-  const flawed = [];
+  const seen = [];
   for (let frame = 0; frame < FRAMES_PER_PHASE; frame++) {
     await frames(page, 1);
-    const texts = await page.evaluate(obscuredTexts);
-    if (texts.length > 0) flawed.push(texts.join(", "));
+    seen.push(await page.evaluate(`({ texts: (${obscuredTexts})(), places: (${places})() })`));
   }
-  return flawed;
+  // A card that follows its host, such as a Kafka partition, can also change sides later.
+  const isAtRest = (frame, nth) => seen.slice(Math.max(nth - 1, 0), nth + 2).every((near) => near.places === frame.places);
+  const atRest = seen.filter(isAtRest);
+  assert.ok(atRest.length >= FRAMES_PER_PHASE / 2, "the cards keep moving");
+  return atRest.map(({ texts }) => texts.join(", ")).filter(Boolean);
 }
 
 for (const [nth, size] of SIZES.entries()) {
