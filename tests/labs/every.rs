@@ -66,6 +66,7 @@ macro_rules! common_tests {
         tests_from! { islands, $id:
             quick the_sides_of_any_partition_move_apart_and_return_after_healing if all_files,
             quick headings_rings_and_parameters_survive_every_suggested_split if all_files,
+            quick a_partition_into_single_nodes_stays_on_a_phones_stage if all_files,
         }
         tests_from! { sites, $id:
             slow each_node_is_shown_in_its_site_also_when_one_is_down_or_cut_through if all_files,

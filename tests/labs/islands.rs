@@ -2,7 +2,9 @@
 
 use crate::casualties::count_of_class;
 use crate::frames;
-use crate::stage::{LOW_EMBEDS, SIZES, count, cut, draw, layout, misplaced_texts, raft, texts};
+use crate::stage::{
+    LOW_EMBEDS, PHONE, SIZES, count, cut, draw, layout, misplaced_texts, opening, raft, texts,
+};
 use netsplit_catalogue::labs;
 use netsplit_draw::stage::card::fitted_layout;
 use netsplit_draw::stage::content::look::Highlights;
@@ -22,6 +24,7 @@ use netsplit_test_kit::live::{a_while, at_opening, wait};
 use netsplit_test_kit::status::Dice;
 use netsplit_test_support::effort::{effort, first_seed};
 use netsplit_test_support::runs::lab;
+use std::collections::BTreeSet;
 
 /// A laptop, an embed and a phone.
 const DEVICES: [(f64, f64); 3] = [SIZES[0], LOW_EMBEDS[1], SIZES[2]];
@@ -388,4 +391,24 @@ fn a_cut_that_leaves_a_server_on_both_sides_is_marked_on_its_links() {
     assert!(layout(&player, SIZES[0]) == whole);
     let (_, cuts) = draw(&player, &whole, &Highlights::default());
     assert_eq!((cuts.lines[0].form, cuts.lines[0].lines.len()), (CutForm::Links, 4));
+}
+
+pub fn a_partition_into_single_nodes_stays_on_a_phones_stage(lab: &'static Lab) {
+    let mut player = opening(lab);
+    if player.frame().is_swarm() {
+        return;
+    }
+    let sides = (0..player.node_names().len()).map(|node| vec![NodeId::from(node)].into()).collect();
+    player.act(&Input::Cut { sides, one_way: false }).expect("the partition is valid");
+    frames::save(&player, "single-nodes");
+    let layout = layout(&player, PHONE);
+    assert!(layout.shown().all(|(_, spot)| spot.body.inside(layout.size)), "a card leaves the stage");
+    assert_eq!(misplaced_texts(&player, &layout, &Highlights::default()), [""; 0]);
+    let (_, cuts) = draw(&player, &layout, &Highlights::default());
+    let look = |mark: &Shape| match mark {
+        Shape::Icon(outline, _, _, (_, colour)) => (*outline, *colour),
+        other => panic!("a mark is an icon, not {other:?}"),
+    };
+    let looks: BTreeSet<_> = cuts.marks.0.iter().map(look).collect();
+    assert_eq!(looks.len(), cuts.marks.0.len(), "two sides have the same mark");
 }

@@ -157,6 +157,8 @@ pub fn text_and_cards_keep_their_places_under_faults_with_and_without_vector_clo
         "split-brain" => Some(20_270_114),
         // The operation of a client that had crashed stayed open, under the next ones.
         "consistency" => Some(1_799_176_652),
+        // More islands than a phone has room for left the stage.
+        "dfs" => Some(1_799_566_715),
         _ => None,
     };
     for seed in (first_seed()..first_seed() + effort(3, 30)).chain(earlier_failure) {

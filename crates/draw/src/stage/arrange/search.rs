@@ -39,6 +39,8 @@ const WIDE_RATIO: f64 = 1.25;
 const SCALE_STEPS: f64 = 20.0;
 /// The scales for which islands are put together.
 const ISLAND_SCALES: [f64; 7] = [2.4, 1.95, PROJECTOR_SCALE, 1.5, PROJECTOR_CELL_SCALE, AIR, 1.0];
+/// Up to this many sides of a partition always move apart.
+const FEW_ISLANDS: usize = 4;
 /// A picture shrinks only on a stage that is narrower or lower than this, in px.
 const SMALL_STAGE: (f64, f64) = (340.0, 300.0);
 /// A stage that is at least this wide and high, in px, is a desktop's.
@@ -145,18 +147,30 @@ impl LayoutRequest {
         if let Some(tear) = self.tear(&home) {
             return Layout { tear: Some(tear), ..home };
         }
-        let grouped = self.divide(&home, arrangement);
+        let divided = self.best_islands(&home, arrangement);
+        let is_cut_off = divided.islands.iter().any(|it| !it.area.inflated(-HAIR).inside(divided.size));
+        let loses_names = divided.detail == Detail::Speck && home.detail != Detail::Speck;
+        // The cards then stay together, and are marked by side.
+        if self.islands.len() > FEW_ISLANDS && (is_cut_off || loses_names) {
+            return Self { is_fixed: true, ..whole }.arrange_below_strip();
+        }
+        divided
+    }
+
+    /// Divides the picture into islands, which keep their groups if there is room.
+    fn best_islands(&self, home: &Layout, arrangement: usize) -> Layout {
+        let grouped = self.divide(home, arrangement);
         let is_legible = !self.is_presenting || grouped.scale >= PROJECTOR_CELL_SCALE;
         if grouped.detail == Detail::Full && is_legible {
             return grouped;
         }
         let bare = Self { keeps_groups: false, ..self.clone() };
-        let mut best = if self.keeps_groups { bare.divide(&home, arrangement) } else { grouped.clone() };
+        let mut best = if self.keeps_groups { bare.divide(home, arrangement) } else { grouped.clone() };
         if !best.detail.shows_subject() && home.detail.shows_subject() {
             // The margins go before the subject does, and so do the cards that the lab's later arrangements leave out.
             let tight = Self { viewport: Viewport { insets: Insets::both(HAIR), ..self.viewport }, ..bare };
             let is_better = |it: &Layout| it.detail.shows_subject() && it.figures.len() >= best.figures.len();
-            let mut later = (arrangement..self.arrangements.len()).map(|nth| tight.divide(&home, nth));
+            let mut later = (arrangement..self.arrangements.len()).map(|nth| tight.divide(home, nth));
             best = later.find(is_better).unwrap_or(best);
         }
         // On a large stage, the groups are worth the cards' secondary rows, but not a projector's large text. On a phone,

@@ -95,26 +95,10 @@ impl Heading {
         out.group(self.attributes(), shapes);
     }
 
-    /// Draws the heading of side `nth` in `room`, and gives its `members` the side's mark, above their cards.
-    pub fn draw_in_strip(
-        &self,
-        out: &mut Shapes,
-        marks: &mut Shapes,
-        nth: usize,
-        members: &NodeSet,
-        room: Rect,
-        layout: &Layout,
-    ) {
-        let mark = MARKS[nth % MARKS.len()];
+    /// Draws the heading of side `nth` in `room`, after the side's mark.
+    pub fn draw_in_strip(&self, out: &mut Shapes, nth: usize, room: Rect) {
         let mut shapes = Shapes::default();
-        for spot in members.iter().filter_map(|node| layout.spot(node)) {
-            // The corner of a disc's bounds lies outside the disc.
-            let is_round = spot.body.width == spot.body.height;
-            let at = spot.body.at.towards(spot.middle(), if is_round { 0.2 } else { 0.0 });
-            marks.icon(mark, at, MARK_SCALE, (Kind::SideMark, side_class(nth)));
-        }
-        let first_line = room.at + Point::new(PADDING, HAIR + Font::Bold.height() / 2.0);
-        shapes.icon(mark, first_line, MARK_SCALE, (Kind::SideMark, side_class(nth)));
+        draw_mark(&mut shapes, nth, room.at + Point::new(PADDING, HAIR + Font::Bold.height() / 2.0));
         let indent = Point::new(SPACE + GAP, HAIR);
         let words = Rect { width: room.width - indent.x - PADDING, ..room.moved(indent) };
         self.write(&mut shapes, words, words.at);
@@ -125,6 +109,30 @@ impl Heading {
     pub fn width(&self) -> f64 {
         Font::Bold.width(&self.text) + 3.0 * SPACE
     }
+}
+
+/// Draws the mark of side `nth`. No two sides have the same shape and colour, so the seventeenth has no mark.
+fn draw_mark(out: &mut Shapes, nth: usize, at: Point) {
+    let round = nth / MARKS.len();
+    if round < MARKS.len() {
+        out.icon(MARKS[(nth + round) % MARKS.len()], at, MARK_SCALE, (Kind::SideMark, side_class(nth)));
+    }
+}
+
+/// Gives the `members` of side `nth` its mark, above their cards.
+pub fn mark_members(out: &mut Shapes, nth: usize, members: &NodeSet, layout: &Layout) {
+    for spot in members.iter().filter_map(|node| layout.spot(node)) {
+        // The corner of a disc's bounds lies outside the disc.
+        let is_round = spot.body.width == spot.body.height;
+        draw_mark(out, nth, spot.body.at.towards(spot.middle(), if is_round { 0.2 } else { 0.0 }));
+    }
+}
+
+/// Writes one heading for all of `count` sides, whose own headings wouldn't fit into `room`.
+pub fn draw_for_many_sides(out: &mut Shapes, count: usize, room: Rect) {
+    let text = t!("{count} sides, told apart by their marks", count);
+    let words = room.widened(-PADDING).moved(Point::new(0.0, HAIR));
+    Heading { text, is_working: None, is_tinted: false, names: String::new() }.write(out, words, words.at);
 }
 
 /// Returns the words for side `nth`, and whether it works.

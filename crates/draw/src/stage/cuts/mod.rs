@@ -24,6 +24,8 @@ use netsplit_text::t;
 use position::{CutForm, CutLine};
 
 const BUTTON_HEIGHT: f64 = 24.0;
+/// More headings than this can't be read if they have to be shortened to share the strip.
+const CROWDED_HEADINGS_MAX: usize = 4;
 /// The distance from one corner of the tear to the next, and how far each stands out, in px.
 const TOOTH_LENGTH: f64 = 14.0;
 const TOOTH_DEPTH: f64 = 4.0;
@@ -170,6 +172,17 @@ impl Cuts {
         let end = buttons.map(|button| button.at.x - PADDING).fold(strip.right(), f64::min);
         let wanted: f64 = request.headings.iter().map(Heading::width).sum();
         let share = ((end - strip.at.x) / wanted).min(1.0);
+        for (nth, members) in request.sides.all.iter().enumerate() {
+            headings::mark_members(&mut self.marks, nth, members, layout);
+        }
+        let count = request.headings.len();
+        if count > CROWDED_HEADINGS_MAX && share < 1.0 {
+            return headings::draw_for_many_sides(
+                &mut self.shapes,
+                count,
+                Rect { width: end - strip.at.x, ..strip },
+            );
+        }
         let mut room = strip;
         // Where the sides stand beside each other, each heading is above its own.
         let left_end = |side: &NodeSet| {
@@ -178,9 +191,8 @@ impl Cuts {
         };
         for nth in sorted_indices(request.sides.all.iter().map(left_end)) {
             let heading = &request.headings[nth];
-            let members = &request.sides.all[nth];
             room.width = heading.width() * share;
-            heading.draw_in_strip(&mut self.shapes, &mut self.marks, nth, members, room, layout);
+            heading.draw_in_strip(&mut self.shapes, nth, room);
             room.at.x += room.width;
         }
     }
