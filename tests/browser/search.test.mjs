@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { DOWNLOADS, THOROUGH, assert, axe, pageTest, sample } from "./support/lib.mjs";
-import { native, nativeViolation } from "./support/native.mjs";
+import { nameOfViolatedProperty, native, nativeViolation } from "./support/native.mjs";
 import { announced, breakIt, button, eventually, frames, fromMenu, go, lab, pause, realTime, seek, state, tab, unfreezeTime } from "./support/lab.mjs";
 
 const region = (page) => page.getByRole("region", { name: "Search for a violation", exact: true });
@@ -286,7 +286,9 @@ for (const [, lab, rule] of sample([...soonest.values()], 24)) {
       await phase(page, "found");
       assert.ok((await region(page).innerText()).includes(`without “${label}”`));
       // A recorded run stays for as long as it is valid, so it needn't be what the search finds today.
-      const { property, inputs } = nativeViolation(lab, "--set", `${rule}=off`, "--jobs", "1");
+      const args = [lab, "--set", `${rule}=off`, "--jobs", "1"];
+      const { inputs } = nativeViolation(...args);
+      const property = nameOfViolatedProperty(...args);
       const steps = inputs === 0 ? "in an undisturbed run" : `after ${inputs} action${inputs === 1 ? "" : "s"}`;
       assert.ok((await sentence(page).innerText()).includes(`“${property}” is violated ${steps}: `), await sentence(page).innerText());
     },

@@ -26,7 +26,10 @@ export function built(profile) {
 export const nativeText = (...args) => execFileSync(netsplit(), args, { encoding: "utf8", maxBuffer: 1 << 26 });
 
 // Returns the violation that `explore` finds, which it reports with exit code 1.
-export const nativeViolation = (...args) => JSON.parse(spawnSync(netsplit(), ["explore", ...args, "--json"], { encoding: "utf8" }).stdout).violation;
+export const nativeViolation = (...args) => JSON.parse(explore(...args, "--json")).violation;
+// The JSON has only the property's id, which can differ from its name.
+export const nameOfViolatedProperty = (...args) => /The property “(.+?)” is violated/.exec(explore(...args))[1];
+const explore = (...args) => spawnSync(netsplit(), ["explore", ...args], { encoding: "utf8" }).stdout;
 
 // Runs a command with --json and returns the parsed output.
 export const native = (...args) => JSON.parse(nativeText(...args, "--json"));
