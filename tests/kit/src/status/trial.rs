@@ -54,6 +54,7 @@ const EARLIER_FAILURES: &[(&str, &[u64])] = &[
     ("proof-of-work", &[100_206]),
     ("spanner", &[100_389]),
     ("split-brain", &[100_010]),
+    ("web-app", &[75, 327, 391, 407, 426, 494]),
 ];
 
 /// How well a status agrees with what happens.

@@ -41,6 +41,11 @@ impl Cache {
         (1_000 * self.hits.count_ones()).checked_div(self.lookups)
     }
 
+    /// Returns when the last list expires, on this node's clock.
+    pub fn last_expiry(&self) -> Option<Micros> {
+        self.entries.values().map(|entry| entry.expires).max()
+    }
+
     fn lookup(&self, customer: u16, now: Micros) -> Option<u16> {
         self.entries.get(&customer).filter(|entry| now < entry.expires).map(|entry| entry.orders)
     }

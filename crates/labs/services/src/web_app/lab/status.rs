@@ -8,7 +8,7 @@ use crate::web_app::roster::ENTRANCE;
 use crate::web_app::{ANN, Config, Kind, Parts, USERS, WebApp};
 use netsplit_kit::script::run_command;
 use netsplit_kit::users::needs_of;
-use netsplit_sim::ServiceState::{Partial, Recovering, Working};
+use netsplit_sim::ServiceState::{Blocked, Partial, Recovering, Working};
 use netsplit_sim::{
     Attempt, Condition, Description, Input, Live, LiveContext, MS, Micros, Need, NodeId, Observation,
     Progress, Request, Service, Split, Timing, Work,
@@ -129,6 +129,20 @@ fn trouble(world: &World) -> Option<Description> {
     })
 }
 
+/// Whether a user can still get a list that the cache holds. That ends once they have all expired.
+fn can_cache_answer(world: &World) -> bool {
+    let config = world.config;
+    let has_user = [USERS, ANN].into_iter().any(|user| is_reachable(world, user));
+    let can_answer = |node: NodeId| {
+        let Some(WebApp::Cache(cache)) = world.node(node).state else { return false };
+        let mut servers = config.nodes(Kind::Web).filter(|server| is_reachable(world, *server));
+        is_reachable(world, node)
+            && servers.any(|server| world.are_connected(server, node))
+            && cache.last_expiry().is_some_and(|at| world.true_time(node, at) > world.now)
+    };
+    has_user && config.nodes(Kind::Cache).any(can_answer)
+}
+
 fn reliance(kind: Kind, config: &Config) -> Option<&'static str> {
     match kind {
         Kind::Balancer => Some(t!("The balancer is a single point of failure.")),
@@ -142,6 +156,9 @@ fn reliance(kind: Kind, config: &Config) -> Option<&'static str> {
 fn describe(world: &World, observation: &Observation) -> Description {
     match (observation.state, bottleneck(world)) {
         (Partial, _) if is_reachable(world, USERS) => trouble(world).unwrap_or_default(),
+        (Blocked, _) if trouble(world).is_some() && can_cache_answer(world) => {
+            Description::new(t!("At most, cached reads work."), "")
+        }
         (Recovering, _) if is_misjudging(world) => {
             Description::new(t!("Recovering."), t!("The balancer's health checks haven't caught up yet."))
         }

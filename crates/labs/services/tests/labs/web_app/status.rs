@@ -1,6 +1,6 @@
 //! Compares the status with what Ann and the crowd go on to experience.
 
-use netsplit_kit::script::run_command;
+use netsplit_kit::script::{cut, run_command};
 use netsplit_services::web_app::{ANN, Parts, USERS, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, Operation, Sim, Value};
@@ -9,13 +9,15 @@ use netsplit_test_kit::status::{Experience, StatusTrial, apply, run_for};
 
 /// The judge watches the requests for this long at a time.
 const ROUND: Micros = 1_000 * MS;
+/// With the usual TTL, a cache without a database would still be running dry when the judge looks.
+const TTL_MS: u64 = 2_000;
 
 pub static TRIAL: StatusTrial = StatusTrial {
     settings: &[
         &[],
         &[param::parts.is(Parts::Balancer), param::load.is(15)],
-        &[param::parts.is(Parts::Cache), param::load.is(15), param::sticky.on()],
-        &[param::parts.is(Parts::Queue), param::load.is(15)],
+        &[param::parts.is(Parts::Cache), param::load.is(15), param::sticky.on(), param::ttl.ms(TTL_MS)],
+        &[param::parts.is(Parts::Queue), param::load.is(15), param::ttl.ms(TTL_MS)],
     ],
     gap: 1_000 * MS,
     judge,
@@ -45,6 +47,8 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         |user: &NodeId| nodes[user.index()].health == Health::Up && !nodes[user.index()].is_disk_stalled;
     let users: Vec<NodeId> = [USERS, ANN].into_iter().filter(is_able).collect();
     let was_lacking = lacks_a_server(world);
+    // The balancer can notice a fault with the very next event.
+    let was_forecast_poor = is_forecast_poor(world);
     let is_served = |world: &dyn Sim, user: NodeId| {
         world.client_operations().iter_from(first).any(|it| it.client == user && has_succeeded(it))
     };
@@ -61,7 +65,25 @@ fn judge(world: &mut dyn Sim, time: Micros) -> Experience {
         |it: &Operation| it.ended.as_ref().is_some_and(|(at, _)| *at > start) && !has_succeeded(it);
     let served = Experience::of(users, |user| is_served(world, *user));
     let is_poor = world.client_operations().iter().any(has_failed);
-    let is_forecast_poor =
-        world.premises().is_some_and(|(condition, _)| condition == netsplit_sim::Condition::Impaired);
-    Experience { was_impaired: is_poor || was_lacking && is_forecast_poor, ..served }
+    let is_impaired = was_lacking && (was_forecast_poor || is_forecast_poor(world));
+    Experience { was_impaired: is_poor || is_impaired, ..served }
+}
+
+fn is_forecast_poor(world: &dyn Sim) -> bool {
+    world.premises().is_some_and(|(condition, _)| condition == netsplit_sim::Condition::Impaired)
+}
+
+#[test]
+fn the_status_allows_for_cached_reads_until_they_expire() {
+    let settings = [param::parts.is(Parts::Cache).to_pair()].into_iter().collect();
+    let mut world = super::LAB.build(&settings, 1).expect("the settings are valid");
+    let names = world.node_names().to_vec();
+    let is_cut_off = |node: &NodeId| ["users", "web1", "db1"].contains(&names[node.index()].as_str());
+    let (away, rest): (Vec<_>, Vec<_>) = (0..names.len()).map(NodeId::from).partition(is_cut_off);
+    run_for(&mut *world, ROUND);
+    apply(&mut *world, &cut(&[&away, &rest]));
+    let headline = |world: &dyn Sim| world.status().expect("the lab has one").headline;
+    assert_ne!(headline(&*world), "Unavailable.");
+    run_for(&mut *world, 25 * ROUND);
+    assert_eq!(headline(&*world), "Unavailable.");
 }
