@@ -83,6 +83,14 @@ impl DelayRule {
         self.delay.sample(rare_draw).max(self.delay.sample(u64::MAX - rare_draw))
     }
 
+    /// Whether some message could match both rules.
+    pub(crate) fn overlaps(&self, other: &DelayRule) -> bool {
+        let meet =
+            |a: &NodeSet, b: &NodeSet| a.is_empty() || b.is_empty() || a.iter().any(|node| b.contains(node));
+        let share_kind = self.kind.is_none() || other.kind.is_none() || self.kind == other.kind;
+        share_kind && meet(&self.from, &other.from) && meet(&self.to, &other.to)
+    }
+
     fn matches(&self, from: NodeId, to: NodeId, kind: &str) -> bool {
         let on = |set: &NodeSet, node| set.is_empty() || set.contains(node);
         on(&self.from, from) && on(&self.to, to) && self.kind.as_deref().is_none_or(|k| k == kind)

@@ -2,6 +2,7 @@
 
 mod achievement;
 mod by_hand;
+mod delay_words;
 mod hands;
 mod input_text;
 mod playback;

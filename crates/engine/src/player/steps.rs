@@ -115,7 +115,7 @@ fn first_timeout(timeline: &Timeline, events: impl Iterator<Item = u64>) -> Opti
 
 fn is_stop(step: StepSize, line: &StoryRecord) -> bool {
     let line = &line.line;
-    // Lines that describe inputs have ids starting with `world.` (see `crates/sim/src/world/inputs.rs`).
+    // Lines that describe inputs have ids starting with `world.` (see `WORLD_STORY`).
     step == StepSize::Story
         || line.milestone.is_some()
         || step == StepSize::Mark && line.id.starts_with("world.")

@@ -1,5 +1,6 @@
 //! The simulated world for one protocol: its nodes, network and event queue.
 
+mod delay_rules;
 mod digest;
 mod disks;
 mod distance;
@@ -8,14 +9,18 @@ mod engine;
 mod erased;
 mod fifo;
 mod given;
+mod health;
 mod inputs;
+mod interference;
 mod live;
 mod nodes;
+mod partitions;
 mod picture;
 mod risks;
 mod run_hash;
 mod runtime;
 mod timeout;
+mod validation;
 mod view;
 
 use super::display::view::ProtocolView;
@@ -32,8 +37,16 @@ pub(crate) use runtime::NodeRuntime;
 use runtime::SkewedClock;
 
 /// The sentences in which the simulator narrates faults and other inputs.
-pub const WORLD_STORY: &[&[&crate::StoryTemplate]] =
-    &[inputs::STORY, disks::STORY, given::STORY, timeout::STORY];
+pub const WORLD_STORY: &[&[&crate::StoryTemplate]] = &[
+    inputs::STORY,
+    health::STORY,
+    partitions::STORY,
+    delay_rules::STORY,
+    interference::STORY,
+    disks::STORY,
+    given::STORY,
+    timeout::STORY,
+];
 
 /// A reusable buffer whose contents are not copied when the world is cloned.
 #[derive(Debug, Default)]

@@ -9,7 +9,7 @@ netsplit_sim::story! {
     STARTS_EMPTY "caches.starts-empty" "The cache keeps its copies only in memory, so it restarts empty and the next read misses." => "cache empty";
     HIT "caches.hit" "{0} gets {1} without querying the database: a cache hit." => "cache hit";
     MISS "caches.miss" "{0} has a cache miss, so it needs the database." => "cache miss";
-    MISS_WITH_TOKEN "caches.miss-with-token" "{0} has a cache miss and gets lease token {1}." => "cache miss";
+    MISS_WITH_TOKEN "caches.miss-with-token" "{0} has a cache miss. Lease token {1} allows it to fill the cache." => "cache miss";
     TOLD_TO_WAIT "caches.told-to-wait" "The cache tells {0} to wait, because {1} is already fetching the value." => "told to wait";
     SELECTS "caches.selects" "The database tells {0} that the value is {1}.";
     STORES "caches.stores" "{0} stores {1} in the cache." => "cache filled";
