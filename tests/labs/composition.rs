@@ -1,6 +1,6 @@
 //! Tests that the stage follows each lab's `composition.txt`.
 
-use crate::stage::{PHONE, SIZES, drawn_scenes, layout, opening, raft, request};
+use crate::stage::{PHONE, SIDEWAYS, SIZES, drawn_scenes, layout, opening, raft, request};
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::layout::Layout;
 use netsplit_engine::lab::Lab;
@@ -9,10 +9,9 @@ use netsplit_sim::NodeId;
 use netsplit_test_support::runs::lab;
 use std::iter::once;
 
-/// The stage's size on a large desktop, and on a phone of 390 × 844, upright and sideways.
+/// The stage's size on a large desktop, and on a phone of 390 × 844.
 const DESKTOP: (f64, f64) = (1580.0, 860.0);
 const LONG_PHONE: (f64, f64) = (390.0, 596.0);
-const SIDEWAYS: (f64, f64) = (489.0, 300.0);
 
 pub fn the_lab_opens_as_composed_and_every_grid_is_used(lab: &'static Lab) {
     let shapes: Vec<&str> =

@@ -1,7 +1,7 @@
 //! Tests that a phone shows the same lab as a laptop.
 
 use crate::islands::after_suggested_splits;
-use crate::stage::{PHONE, SIZES, draw, layout, misplaced_texts, texts};
+use crate::stage::{PHONE, SIDEWAYS, SIZES, draw, layout, misplaced_texts, texts};
 use crate::subject::missing;
 use netsplit_draw::stage::content::look::Highlights;
 use netsplit_draw::stage::content::picture::staged;
@@ -17,14 +17,22 @@ use std::collections::BTreeSet;
 
 /// What a phone has no room for: the lab, and a part of the complaint.
 const EXCEPTIONS: &[(&str, &str)] = &[
+    // The history is the subject, and leaves no room for the order that explains it.
+    ("consistency", "sideways: loses figure"),
     // Nine nodes and three logs on two islands leave room only for their names, and the arrows between them.
     ("consumer-groups", "split: only Header"),
+    // Beside the tree of futures, the processes would lose their values.
+    ("flp", "sideways: loses"),
+    // A ring of twelve nodes would leave no room for the chart.
+    ("gossip", "sideways: loses its ring"),
     // The whole input would leave the reduce tasks no room for their words. One heading names two phases.
     ("mapreduce", "loses the heading"),
     // The logs share one window of slots, so a dead server's older entries are only counted.
     ("multi-paxos", "crash: Server 1 lacks"),
     // Each shard is a table that needs the whole width.
     ("optimistic", "the cards are lines"),
+    // The servers stand in two rows, which the band joins.
+    ("quorum", "sideways: loses its ring"),
     // Three services on two islands leave no room for a heading on each.
     ("saga", "split: loses the heading"),
     // The waterfall is the subject, and nine nodes on two islands share what it leaves.
@@ -41,16 +49,17 @@ fn is_round(layout: &Layout) -> bool {
 }
 
 /// Describes what a laptop shows and a phone doesn't.
-fn losses(player: &Player) -> Vec<String> {
+fn losses(player: &Player, stage: (f64, f64)) -> Vec<String> {
     let light = Highlights::default();
     let picture = staged(&player.moment());
-    let [laptop, phone] = [SIZES[0], PHONE].map(|size| layout(player, size));
+    let [laptop, phone] = [SIZES[0], stage].map(|size| layout(player, size));
     let [all_words, words] = [&laptop, &phone].map(|layout| {
         texts(&draw(player, layout, &light)).into_iter().map(|(text, _)| text).collect::<Vec<_>>()
     });
     let mut lost = missing(player, &phone, &light);
     let has_boxes = picture.cards.iter().any(|card| card.form == CardForm::Box);
-    if has_boxes && phone.detail > Detail::Compact && player.frame().cuts.is_empty() {
+    // Sideways, most labs have room only for lines.
+    if stage == PHONE && has_boxes && phone.detail > Detail::Compact && player.frame().cuts.is_empty() {
         lost.push("the cards are lines".to_owned());
     }
     for label in picture.groups.iter().map(|group| &group.label) {
@@ -101,8 +110,11 @@ pub fn a_phone_shows_the_same_lab_also_after_a_crash_or_a_split(lab: &'static La
     let mut check = |state: &str, player: &Player| {
         if !player.frame().is_swarm() {
             wrong.extend(
-                [losses(player), flaws(player)].concat().iter().map(|what| format!("{state}: {what}")),
+                [losses(player, PHONE), flaws(player)].concat().iter().map(|what| format!("{state}: {what}")),
             );
+        }
+        if matches!(state, "opening" | "running") {
+            wrong.extend(losses(player, SIDEWAYS).iter().map(|what| format!("sideways: {what}")));
         }
     };
     let mut player = at_opening(lab);

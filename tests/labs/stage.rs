@@ -26,6 +26,8 @@ use std::collections::BTreeSet;
 
 /// The stage's size on a phone of 390 × 664.
 pub const PHONE: (f64, f64) = (390.0, 416.0);
+/// The stage's size on a phone of 844 × 390.
+pub const SIDEWAYS: (f64, f64) = (489.0, 300.0);
 /// The stage's size in a laptop's window, on a projector and on a phone.
 pub const SIZES: [(f64, f64); 3] = [(1108.0, 668.0), (952.0, 524.0), PHONE];
 /// The size of an embed's stage on a phone, in a page with margins of 16 px.

@@ -15,7 +15,7 @@ const GAP_SIZE: Point = Point::new(60.0, 16.0);
 pub enum Shape {
     Wide,
     Tall,
-    /// A phone held sideways. A picture needs this only if neither of the others fits there.
+    /// A phone held sideways. A picture needs this only if it would lose its shape or its chart there.
     Low,
 }
 

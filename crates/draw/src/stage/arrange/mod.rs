@@ -116,6 +116,8 @@ pub struct LayoutRequest {
     /// Whether large text matters more than detail.
     is_presenting: bool,
     is_outline: bool,
+    /// Whether the composition's `low` grids come first, and the cards can be as narrow as on an upright phone.
+    uses_low_grid: bool,
     /// Whether the cards keep their arrangement at any height.
     is_figure: bool,
     /// Whether an example has given the nodes their state, so that all of each log matters.
@@ -168,6 +170,7 @@ impl LayoutRequest {
             is_partitioned: false,
             is_presenting: false,
             is_outline: false,
+            uses_low_grid: false,
             is_figure: false,
             is_state_given: false,
             has_additions: picture.cards.iter().any(|card| card.extra_width > 0),

@@ -35,6 +35,8 @@ const COMPOSED_LIKING: f64 = 9.0;
 const OTHER_SHAPE_LIKING: f64 = 3.0;
 /// A stage is wide if its width is at least this many times its height.
 const WIDE_RATIO: f64 = 1.25;
+/// The stage of a phone held sideways is narrower than this, in px.
+const SIDEWAYS_MAX: f64 = 600.0;
 /// Scales are multiples of one over this.
 const SCALE_STEPS: f64 = 20.0;
 /// The scales for which islands are put together.
@@ -135,6 +137,9 @@ impl LayoutRequest {
     }
 
     fn fill_viewport(&self) -> Layout {
+        if !self.uses_low_grid && self.needs_low_grid() {
+            return Self { uses_low_grid: true, ..self.clone() }.fill_viewport();
+        }
         if self.is_fixed {
             return self.arrange_below_strip();
         }
@@ -284,11 +289,18 @@ impl LayoutRequest {
         }
     }
 
-    /// Whether the stage is that of a phone held sideways, and the lab has a grid for that.
-    fn is_composed_sideways(&self) -> bool {
+    /// Whether the lab has a grid for a low stage, and this is one. A phone held sideways always takes that grid, and an
+    /// embed in a column of text only if that keeps its cards from becoming lines.
+    fn needs_low_grid(&self) -> bool {
         let (width, height) = self.viewport.size;
-        let is_sideways = (PHONE_MAX..COLUMN_MAX).contains(&width) && width >= WIDE_RATIO * height;
-        is_sideways && !self.is_outline && has_grid(self.composition, Shape::Low)
+        let is_low = (PHONE_MAX..COLUMN_MAX).contains(&width) && width >= WIDE_RATIO * height;
+        let has_lines = |uses_low_grid| {
+            Search::new(&Self { uses_low_grid, ..self.clone() }).run().0.detail == Detail::Line
+        };
+        is_low
+            && !self.is_outline
+            && has_grid(self.composition, Shape::Low)
+            && (width < SIDEWAYS_MAX || has_lines(false) && !has_lines(true))
     }
 
     /// Returns the part of the stage that the picture can use, in CSS pixels.
@@ -470,7 +482,7 @@ impl<'a> Search<'a> {
     fn candidates(&self, (detail, has_charts): Level, is_low: bool) -> Vec<Candidate> {
         let is_repeat =
             !has_charts && detail.shows_figures() && !self.request.figures.iter().any(|it| it.is_chart);
-        let is_on_phone = self.request.is_on_phone() || self.request.is_composed_sideways();
+        let is_on_phone = self.request.is_on_phone() || self.request.uses_low_grid;
         let can_be_low =
             is_on_phone && (detail.is_cramped() || self.request.cards.iter().any(CardSize::has_bubble));
         if is_repeat && !self.request.is_outline || is_low && !can_be_low {
@@ -512,7 +524,9 @@ impl<'a> Search<'a> {
         let (width, height) = request.viewport.size;
         let is_tall = width < PHONE_MAX || width < WIDE_RATIO * height;
         let [own, other] = if is_tall { [Shape::Tall, Shape::Wide] } else { [Shape::Wide, Shape::Tall] };
-        let composed = everything.composed(own, COMPOSED_LIKING);
+        let low = request.uses_low_grid.then(|| everything.composed(Shape::Low, COMPOSED_LIKING));
+        let composed =
+            low.filter(|it| !it.is_empty()).unwrap_or_else(|| everything.composed(own, COMPOSED_LIKING));
         if self.is_composed {
             return composed;
         }
@@ -534,9 +548,6 @@ impl<'a> Search<'a> {
                     all.push((nth, grid));
                 }
             }
-        }
-        if request.is_composed_sideways() {
-            all.extend(everything.composed(Shape::Low, OTHER_SHAPE_LIKING));
         }
         [all, composed, everything.composed(other, OTHER_SHAPE_LIKING)].concat()
     }

@@ -22,8 +22,8 @@ pub const CORNER: f64 = 6.0;
 pub const BADGE: f64 = 16.0;
 /// The least width of the name's share beside a log, which leaves room for a term below the name.
 const NAME_AND_TERM: f64 = 60.0;
-/// The least width of the subject's share.
-const SUBJECT_MIN: f64 = 74.0;
+/// The least width of the subject's share, unless it holds only a status.
+pub const SUBJECT_MIN: f64 = 74.0;
 /// The least width of a subject of several rows, which only their names tell apart.
 pub const ROWS_WIDTH_MIN: f64 = 116.0;
 /// The share of its usual width that the subject keeps, however long the name is.
@@ -48,7 +48,7 @@ pub fn name_width(card: &Card, has_log: bool) -> f64 {
 /// so the subject gives up the name's part too.
 pub fn subject_width(usual: f64, name: f64, widen: f64) -> f64 {
     let wanted = (name + usual - 2.0 * PADDING) * widen - name;
-    libm::round(wanted.max(usual * SUBJECT_SHARE_MIN).max(SUBJECT_MIN))
+    libm::round(wanted.max(usual * SUBJECT_SHARE_MIN))
 }
 
 /// Returns a part in its lowest form.

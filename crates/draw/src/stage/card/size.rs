@@ -367,7 +367,11 @@ impl CardSize {
         let subject = if is_person(self.form) && contents < 0.0 && self.clock_entries == 0 {
             0.0
         } else {
-            let least = if contents > TALL_ROW { line_size::ROWS_WIDTH_MIN.min(self.width) } else { 0.0 };
+            let least = match contents {
+                ..0.0 => 0.0,
+                ..=TALL_ROW => line_size::SUBJECT_MIN,
+                _ => self.width.clamp(line_size::SUBJECT_MIN, line_size::ROWS_WIDTH_MIN),
+            };
             line_size::subject_width(self.width.min(COMPACT_WIDTH_MAX), self.line_name, widen).max(least)
         };
         let subject = subject.max(clock_room::width(self.clock_entries.min(clock_room::COLUMNS_MIN)));

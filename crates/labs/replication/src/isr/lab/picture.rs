@@ -97,7 +97,7 @@ fn arrange(picture: &mut Picture, world: &World) {
 fn controller_card(world: &World, node: NodeId) -> Card {
     let note = match partition(world).leader {
         _ if world.node(node).state.is_none() => Note::default(),
-        Some(leader) => Note::new(t!("elected {broker}", broker = world.title(leader))),
+        Some(leader) => Note::new(t!("chose {broker}", broker = world.title(leader))),
         None => Note::toned(t!("no leader"), Tone::Bad),
     };
     let parts = vec![Part::Note(note)];
