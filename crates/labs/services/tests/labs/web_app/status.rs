@@ -1,6 +1,6 @@
 //! Compares the status with what Ann and the crowd go on to experience.
 
-use netsplit_kit::script::{cut, run_command};
+use netsplit_kit::script::{kill, run_command};
 use netsplit_services::web_app::{ANN, Parts, USERS, param};
 use netsplit_sim::ServiceState::{Blocked, Partial, Working};
 use netsplit_sim::{Health, MS, Micros, NodeId, Operation, Sim, Value};
@@ -73,17 +73,30 @@ fn is_forecast_poor(world: &dyn Sim) -> bool {
     world.premises().is_some_and(|(condition, _)| condition == netsplit_sim::Condition::Impaired)
 }
 
+/// Whether a request succeeds that is made from now on.
+fn serves_a_new_request(world: &mut dyn Sim) -> bool {
+    let first = world.client_operations().len();
+    run_for(world, 20 * ROUND);
+    world.client_operations().iter_from(first).any(has_succeeded)
+}
+
 #[test]
-fn the_status_allows_for_cached_reads_until_they_expire() {
-    let settings = [param::parts.is(Parts::Cache).to_pair()].into_iter().collect();
-    let mut world = super::LAB.build(&settings, 1).expect("the settings are valid");
-    let names = world.node_names().to_vec();
-    let is_cut_off = |node: &NodeId| ["users", "web1", "db1"].contains(&names[node.index()].as_str());
-    let (away, rest): (Vec<_>, Vec<_>) = (0..names.len()).map(NodeId::from).partition(is_cut_off);
-    run_for(&mut *world, ROUND);
-    apply(&mut *world, &cut(&[&away, &rest]));
-    let headline = |world: &dyn Sim| world.status().expect("the lab has one").headline;
-    assert_ne!(headline(&*world), "Unavailable.");
-    run_for(&mut *world, 25 * ROUND);
-    assert_eq!(headline(&*world), "Unavailable.");
+fn a_shop_without_its_database_is_unavailable_only_once_its_cache_has_run_dry() {
+    let without_database = |seed: u64, seconds: u64| {
+        let settings = [param::parts.is(Parts::Cache).to_pair()].into_iter().collect();
+        let mut world = super::LAB.build(&settings, seed).expect("the settings are valid");
+        let database = world.node_names().iter().position(|name| name == "db1").expect("a database");
+        run_for(&mut *world, ROUND);
+        apply(&mut *world, &kill(NodeId::from(database)));
+        run_for(&mut *world, seconds * ROUND);
+        world
+    };
+    for (seed, seconds) in (1..).zip([0, 5, 10, 15, 25]) {
+        let mut world = without_database(seed, seconds);
+        let status = world.status().expect("the lab has one");
+        let is_dry = seconds > 20;
+        assert_eq!(serves_a_new_request(&mut *world), !is_dry, "after {seconds} s");
+        assert_eq!(status.headline == "Unavailable.", is_dry, "after {seconds} s: {status:?}");
+        assert!(status.state.is_outage(), "after {seconds} s: {status:?}");
+    }
 }
