@@ -46,8 +46,11 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
     let count = sorted.len().max(SHOWN).min(verdicts.len());
     sorted.extend(rest);
     let (shown, folded) = sorted.split_at(count);
+    let is_a_rule_off =
+        player.lab().params().any(|param| param.rule && player.world().setting(param.key) == Some(0));
     let list = |verdicts: &[&Verdict], detailed: bool| {
-        html! { <ul class="checks">{ for verdicts.iter().map(|verdict| check(verdict, detailed, &player, dispatch)) }</ul> }
+        let item = |verdict: &&Verdict| check(verdict, detailed, is_a_rule_off, &player, dispatch);
+        html! { <ul class="checks">{ for verdicts.iter().map(item) }</ul> }
     };
     let more = tn!(
         folded.len() as u64,
@@ -55,7 +58,7 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
         "and {n} more, checked after every event"
     );
     let is_all_guaranteed = verdicts.iter().all(|verdict| verdict.given_up_by.is_empty())
-        && !is_a_rule_off(&player)
+        && !is_a_rule_off
         && player.world().broken_assumptions().is_empty();
     // A tick says that nothing is corrupted, which is also true of a system that has stopped.
     let heading = if is_all_guaranteed {
@@ -72,10 +75,6 @@ pub fn guarantees_view((player, dispatch): &(PlayerHandle, Callback<Msg>)) -> Ht
             if !folded.is_empty() { { fold_view(more, false, list(folded, true)) } }
         </section>
     }
-}
-
-fn is_a_rule_off(player: &Player) -> bool {
-    player.lab().params().any(|param| param.rule && player.world().setting(param.key) == Some(0))
 }
 
 /// Says how the run has left the protocol's fault model, if it has. Some assumptions hold again after a repair.
@@ -101,7 +100,13 @@ fn statement_and_source(about: &str) -> (&str, Option<&str>) {
 }
 
 /// Renders a property. The first few are meant to be taken in at a glance, so they aren't `detailed`.
-fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback<Msg>) -> Html {
+fn check(
+    verdict: &Verdict,
+    detailed: bool,
+    is_a_rule_off: bool,
+    player: &Player,
+    dispatch: &Callback<Msg>,
+) -> Html {
     let names = player.node_titles();
     let glossary = labs::words_of(player.lab());
     let reports_every_wait = player.lab().capabilities.reports_every_wait;
@@ -113,7 +118,7 @@ fn check(verdict: &Verdict, detailed: bool, player: &Player, dispatch: &Callback
         PropertyStatus::Violated => false,
     };
     // Few labs say which properties depend on a rule.
-    let is_in_doubt = verdict.standing == PropertyStatus::Holds && is_a_rule_off(player);
+    let is_in_doubt = verdict.standing == PropertyStatus::Holds && is_a_rule_off;
     let (mark, class) = if is_in_doubt { NO_GUARANTEE } else { verdict_symbol_and_css_class(verdict) };
     let property = verdict.property;
     let (statement, source) = statement_and_source(tr(property.about));
