@@ -20,17 +20,29 @@ pub const BOTS_NUMBER: u16 = CUSTOMERS - 1;
 
 #[derive(Clone, Debug, Default, Serialize)]
 pub struct Client {
-    /// When each open request began, on this node's clock.
-    pub open: BTreeMap<u32, Micros>,
+    pub open: BTreeMap<u32, OpenRequest>,
     /// How long the latest requests took, or `None` for one that failed.
     pub recent: VecDeque<Option<Micros>>,
     /// The latest reply, unless a request has timed out since.
     pub latest: Option<(Job, Answer)>,
-    /// Whether that reply lacks something that Ann knows of.
+    /// Whether that reply lacks something that Ann knew of when she asked.
     pub is_surprised: bool,
-    /// How many orders and lamps Ann has been told of.
+    known: Known,
+}
+
+/// How many orders and lamps Ann has been told of.
+#[derive(Clone, Copy, Debug, Default, Serialize)]
+struct Known {
     orders: u16,
     basket: u16,
+}
+
+#[derive(Clone, Copy, Debug, Serialize)]
+pub struct OpenRequest {
+    /// When the request began, on this node's clock.
+    began: Micros,
+    /// What Ann knew then. A reply needn't include what was confirmed while it was under way.
+    known: Known,
 }
 
 fn rate(cx: &Context) -> u64 {
@@ -79,7 +91,7 @@ impl Client {
         if self.open.is_empty() {
             cx.set_timer(Timer::GiveUp, cx.config.patience);
         }
-        self.open.insert(id, cx.now);
+        self.open.insert(id, OpenRequest { began: cx.now, known: self.known });
         send(id, customer, action, cx);
     }
 
@@ -93,7 +105,7 @@ impl Client {
         if job.customer == BOTS_NUMBER {
             return self.note(is_served.then_some(0));
         }
-        let Some(began) = self.open.remove(&job.id) else { return };
+        let Some(OpenRequest { began, known }) = self.open.remove(&job.id) else { return };
         if self.open.is_empty() {
             cx.cancel_timer(Timer::GiveUp);
         }
@@ -101,16 +113,16 @@ impl Client {
         self.note(is_served.then_some(wait));
         self.latest = Some((job, answer));
         if job.is_told() {
-            self.read(answer, wait, cx);
+            self.read(answer, known, wait, cx);
         }
         cx.end_operation(job.id, outcome);
     }
 
-    /// Compares a reply with what Ann was told before.
-    fn read(&mut self, answer: Answer, wait: Micros, cx: &mut Context) {
+    /// Compares a reply with what Ann had been told before she asked.
+    fn read(&mut self, answer: Answer, known: Known, wait: Micros, cx: &mut Context) {
         self.is_surprised = match answer {
-            Answer::List { orders, .. } => orders < self.orders,
-            Answer::Basket(lamps) => lamps <= self.basket,
+            Answer::List { orders, .. } => orders < known.orders,
+            Answer::Basket(lamps) => lamps <= known.basket,
             _ => false,
         };
         let is_cache = |node: NodeId| cx.config.has(Parts::Cache) && node == cx.config.first(Kind::Cache);
@@ -122,11 +134,11 @@ impl Client {
             Answer::List { source, .. } if self.is_surprised => narrate!(cx, story::STALE_COPY, source),
             Answer::List { .. } => narrate!(cx, story::SERVED, wait),
             Answer::Placed { orders, .. } => {
-                self.orders = orders;
+                self.known.orders = orders;
                 narrate!(cx, story::PLACED, wait);
             }
             Answer::Basket(lamps) => {
-                self.basket = lamps;
+                self.known.basket = lamps;
                 if self.is_surprised {
                     narrate!(cx, story::BASKET_LOST);
                 } else {
@@ -139,7 +151,7 @@ impl Client {
 
     pub fn give_up(&mut self, cx: &mut Context) {
         while let Some(oldest) = self.open.first_entry() {
-            let waited = cx.now.saturating_sub(*oldest.get());
+            let waited = cx.now.saturating_sub(oldest.get().began);
             if waited < cx.config.patience {
                 return cx.set_timer(Timer::GiveUp, cx.config.patience - waited);
             }
